@@ -1,4 +1,5 @@
 /** The limits of kube-apiserver: seats, Go's runtime, admission, audit and encryption. */
+
 import { quantile } from '../../engine/dist/index.ts';
 import {
   type Binding,
@@ -6,6 +7,7 @@ import {
   DEFAULT_NODE_PORTS,
   flagRemedy,
   generous,
+  IN_FLIGHT_DEFAULTS,
   type Limit,
   NODE_PORT_FLAG,
   pathStep,
@@ -15,9 +17,7 @@ import {
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
 
 const SECTION = 'kubernetes.kubeAPIServer';
-/** The defaults of --max-requests-inflight and --max-mutating-requests-inflight. */
-const READ_ONLY = 400;
-const MUTATING = 200;
+const { readOnly: READ_ONLY, mutating: MUTATING } = IN_FLIGHT_DEFAULTS;
 /** The default shares of a priority level. */
 const SHARES = 30;
 /** A webhook that takes longer than the SLO of a whole call is itself the problem. */

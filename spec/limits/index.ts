@@ -2,6 +2,7 @@
 export * from './client-rate.ts';
 export * from './config-fields.ts';
 export * from './feature-gates.ts';
+export * from './flag-defaults.ts';
 export * from './flag-values.ts';
 export * from './limit.ts';
 export * from './node-ports.ts';

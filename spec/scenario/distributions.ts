@@ -86,3 +86,14 @@ export function distributionMarked(
     DISTRIBUTIONS[name].marks?.[mark]?.test(text),
   );
 }
+
+/**
+ * What kubeadm sets for a local etcd (app/phases/etcd/local.go `getEtcdCommand`). An import of its
+ * configuration adds them. A scenario starts from etcd's own defaults, which match from 3.6 on.
+ */
+export const KUBEADM_ETCD_FLAGS: Readonly<Record<string, string>> = { 'snapshot-count': '10000' };
+
+/** kubeadm's etcd for a minor version (app/constants/constants.go `DefaultEtcdVersion`). */
+export function etcdOfKubeadm(minor: number): string {
+  return minor >= 37 ? '3.7' : minor >= 34 ? '3.6' : '3.5';
+}

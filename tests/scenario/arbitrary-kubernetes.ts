@@ -143,7 +143,7 @@ function fitClient(value: Readonly<Record<string, Plain>>): Plain {
 function fitForKind({ labels, ...all }: { kind?: string; labels?: Plain }): Plain {
   const { kind = 'Deployment' } = all;
   const set = Object.fromEntries(
-    Object.entries(all).filter(([key]) => kindsOfField[key]?.includes(kind) ?? true),
+    Object.entries(all).filter(([key]) => kindsOfField(key)?.includes(kind) ?? true),
   );
   if (set.strategy === (kind === 'Deployment' ? 'OnDelete' : 'Recreate')) delete set.strategy;
   // A DaemonSet cannot set both maxSurge and maxUnavailable.

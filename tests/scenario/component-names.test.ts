@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import { modelledFlags } from '../../src/scenario/components/etcd-flags.ts';
 import { expandExperiment } from '../../src/scenario/experiments/experiment.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { componentSettings, settingsNamed } from '../../src/scenario/short-names/components.ts';
 
 const test = suite('component names');
@@ -103,6 +104,24 @@ test('a heartbeat with which etcd would not start raises the default timeout, wi
   );
   const both = parsed(CLUSTER, 'heartbeat-interval=500', 'election-timeout=1000');
   assert.equal(both.problems[0].code, 'WT1103');
+});
+
+test("the kubelet's flags and dependent defaults hold for settings, as for imports", () => {
+  const kubeletOf = (...set: string[]) => read(...set).kubernetes!.nodeGroups[0].kubelet;
+  const { eventQps, registryQps } = kubeletOf('event-qps=7', 'registry-qps=9');
+  assert.deepEqual([eventQps, registryQps], [7, 9]);
+  const update = 'node-status-update-frequency=4s';
+  assert.strictEqual(kubeletOf().nodeStatusReportNs, 300e9);
+  assert.strictEqual(kubeletOf(update).nodeStatusReportNs, 4e9);
+  assert.strictEqual(kubeletOf(update, 'nodeStatusReportFrequency=5m').nodeStatusReportNs, 300e9);
+});
+
+test('a long list of node groups is printed with the report frequency that it has', () => {
+  const kubelet = { nodeStatusUpdateFrequency: '4s', nodeStatusReportFrequency: '5m' };
+  const groups = Array.from({ length: 51 }, (_, i) => ({ name: `g${i}`, count: 1, kubelet }));
+  const printed = printConfig(read(`kubernetes.nodeGroups=${JSON.stringify(groups)}`));
+  const again = parseScenario(printed, { file: 'printed' }).scenario;
+  assert.strictEqual(again?.kubernetes?.nodeGroups[50].kubelet.nodeStatusReportNs, 300e9);
 });
 
 test.run();

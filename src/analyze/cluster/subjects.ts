@@ -2,7 +2,7 @@
 import { mean } from '../../../engine/dist/index.ts';
 import { isNodeEnd, type LoadScenario, type Scenario } from '../../../spec/scenario/index.ts';
 import { isOpenEnded } from '../../scenario/derived/open-ended.ts';
-import { WITH_PODS } from '../../scenario/kubernetes/kind-fields.ts';
+import { WITH_PODS } from '../../scenario/fields/kind-groups.ts';
 
 export type QuestionSubject = 'clock' | 'scheduler' | 'operator' | 'storage';
 /**

@@ -6,11 +6,13 @@
 
 import { minorVersion } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario, ManagedProvider } from '../../../spec/scenario/index.ts';
+import { etcdOfKubeadm, KUBEADM_ETCD_FLAGS } from '../../../spec/scenario/index.ts';
 import {
   extraArgsOf,
   type Flags,
   flagEntries,
   flagsOf,
+  KUBELET_FLAGS,
   kubeletFieldsOf,
   kubeProxyFieldsOf,
 } from '../kubernetes/command-flags.ts';
@@ -68,10 +70,6 @@ import {
 import { flagsOfEnv, membersOfInitialCluster } from './etcd-settings.ts';
 import { goFieldsOf } from './go-runtime.ts';
 import { NO_FIELD, profileOf } from './scheduler-profile.ts';
-
-/** Kubelet flags that have an equivalent scenario field. */
-const KUBELET_FLAGS =
-  /^(max-pods|(kube-api|event|registry)-(qps|burst)|serialize-.*|.*-frequency)$/;
 
 const REPLACED_PROXY: JsonMap = { mode: 'ebpf' };
 
@@ -283,7 +281,7 @@ export class Configuration {
   registration(value: KubeadmRegistration, note: NoteTaker): void {
     if ((value.skipPhases ?? []).includes('addon/kube-proxy')) this.replaceProxy(note);
     for (const name of Object.keys(extraArgsOf(value.nodeRegistration?.kubeletExtraArgs))) {
-      if (KUBELET_FLAGS.test(name)) {
+      if (Object.values(KUBELET_FLAGS).includes(name)) {
         note('per-node kubelet flags are skipped', name, unreadOf('per-node flags', 'kubelet'));
       }
     }
@@ -306,9 +304,7 @@ export class Configuration {
     this.seeVersion('etcd', value.etcd?.local?.imageTag ?? '');
     this.externalEndpoints(value.etcd?.external?.endpoints ?? []);
     if (this.externalEtcd > 0) return;
-    // Set by kubeadm (app/phases/etcd/local.go `getEtcdCommand`). Before 3.6, etcd's default is ten
-    // times higher.
-    this.flags.set('etcd', { 'snapshot-count': '10000', ...this.flags.get('etcd') });
+    this.flags.set('etcd', { ...KUBEADM_ETCD_FLAGS, ...this.flags.get('etcd') });
     if (/^v?1\.\d+/.test(version)) this.useUsualEtcd();
   }
 
@@ -376,9 +372,4 @@ function noteDropped(key: ComponentKey, name: string, note: NoteTaker): void {
 
 export function minorOf(version: string): string {
   return /^v?(\d+\.\d+)/.exec(version)?.[1] ?? '';
-}
-
-/** Returns kubeadm's default etcd version (app/constants/constants.go `DefaultEtcdVersion`). */
-function etcdOfKubeadm(minor: number): string {
-  return minor >= 37 ? '3.7' : minor >= 34 ? '3.6' : '3.5';
 }

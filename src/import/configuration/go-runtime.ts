@@ -1,6 +1,8 @@
 /** Converts GOGC and GOMEMLIMIT to the API server's fields `gogc` and `goMemLimit`. */
 
 import { formatUnit } from '../../../spec/units/index.ts';
+import { garbageCollectorFields } from '../../scenario/fields/go-runtime.ts';
+import { fieldMax } from '../../scenario/schema/field-numbers.ts';
 import type { ResourcesManifest, VariableManifest } from '../kubernetes/manifests/container.ts';
 import { unmodelled, unreadOf } from '../kubernetes/omissions.ts';
 import type { NoteTaker } from '../kubernetes/tally.ts';
@@ -9,7 +11,7 @@ import { bytesOf } from '../reader/values.ts';
 import type { Json } from '../text/json.ts';
 
 /** The largest `gogc`. It stands for GOGC=off, where only the memory limit starts a collection. */
-const GOGC_MAX = 10_000;
+const GOGC_MAX = fieldMax(garbageCollectorFields.gogc);
 
 /** Resolves a variable that the downward API sets to the container's memory limit or request. */
 function givenValue(entry: VariableManifest, resources: ResourcesManifest | undefined): string {

@@ -2,6 +2,8 @@
 
 import { LABEL_HOSTNAME, LABEL_ZONE } from '../../../spec/objects/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
+import { kubeletFields } from '../../scenario/fields/kubernetes-nodes.ts';
+import { fieldDefault } from '../../scenario/schema/field-numbers.ts';
 import { unitsOf } from '../../scenario/syntax/quantity.ts';
 import { readVolumeLimits } from '../kubernetes/manifests/csi-node.ts';
 import { capacityOf, type NodeManifest, nodeFields } from '../kubernetes/manifests/node.ts';
@@ -16,7 +18,7 @@ import { CONTROL_PLANE } from './provider.ts';
 const BEFORE_TOPOLOGY = 'failure-domain.beta.kubernetes.io/';
 /** A label is ignored for grouping if at least this many nodes have it, all with unique values. */
 const UNIQUE_FROM = 3;
-const DEFAULT_PODS = 110;
+const DEFAULT_PODS = fieldDefault(kubeletFields.maxPods);
 
 interface NodeRow {
   readonly name: string;

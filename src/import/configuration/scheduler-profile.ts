@@ -4,6 +4,7 @@
  * Source: kubernetes/pkg/scheduler/framework/runtime/framework.go `expandMultiPointPlugins`.
  */
 
+import { SCHEDULER_PLUGINS } from '../../scenario/components/scheduler-plugins.ts';
 import {
   EXTENSION_POINTS,
   type NamedWeights,
@@ -13,26 +14,6 @@ import type { NoteTaker } from '../kubernetes/tally.ts';
 import { shownKey } from '../reader/paths.ts';
 import { compact, type JsonMap } from '../text/json.ts';
 
-/** The modelled scheduler plugins, each with its extension points. */
-const PLUGINS: Readonly<Record<string, readonly string[]>> = {
-  SchedulingGates: ['preEnqueue'],
-  NodeUnschedulable: ['filter'],
-  NodeName: ['filter'],
-  TaintToleration: ['filter', 'score'],
-  NodeAffinity: ['filter', 'score'],
-  NodePorts: ['filter'],
-  NodeResourcesFit: ['filter', 'score'],
-  VolumeRestrictions: ['filter'],
-  NodeVolumeLimits: ['filter'],
-  VolumeBinding: ['filter'],
-  VolumeZone: ['filter'],
-  PodTopologySpread: ['filter', 'score'],
-  InterPodAffinity: ['filter', 'score'],
-  DynamicResources: ['filter'],
-  DefaultPreemption: ['postFilter'],
-  NodeResourcesBalancedAllocation: ['score'],
-  ImageLocality: ['score'],
-};
 const EMPTY_BY_DEFAULT = [
   'addedAffinity',
   'defaultConstraints',
@@ -50,7 +31,7 @@ export function profileOf(profile: ProfileManifest, note: NoteTaker): JsonMap {
   noteArguments(profile, note);
   const weights: Record<string, number> = {};
   const disabled: string[] = [];
-  for (const [name, points] of Object.entries(PLUGINS)) {
+  for (const [name, points] of Object.entries(SCHEDULER_PLUGINS)) {
     const settings = points.map((point) => settingOf(plugins, point, name));
     if (settings.every((setting) => setting === 0)) {
       disabled.push(name);
@@ -127,7 +108,7 @@ function noteUnknown(plugins: PluginSets, note: NoteTaker): void {
     }
     for (const plugin of enabled) {
       const name = plugin.name ?? '';
-      if (Object.hasOwn(PLUGINS, name) || ALWAYS_ON.includes(name)) continue;
+      if (Object.hasOwn(SCHEDULER_PLUGINS, name) || ALWAYS_ON.includes(name)) continue;
       note('a scheduler plugin that is not modelled is skipped', name);
     }
   }

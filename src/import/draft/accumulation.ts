@@ -1,5 +1,8 @@
 /** Joins the growth that a dump and the metrics show into `kubernetes.accumulation`. */
+
 import { compareText, groupsBy } from '../../../engine/core/index.ts';
+import { accumulationFields } from '../../scenario/fields/accumulation.ts';
+import { fieldMax } from '../../scenario/schema/field-numbers.ts';
 import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
 import { CONFIDENCES, FOLLOWS_CLUSTER, type KindGrowth } from '../kubernetes/growth/trend.ts';
 import { setNamer } from '../prometheus/call-groups.ts';
@@ -12,7 +15,7 @@ import { knownBytes, typicalBytes } from '../prometheus/stored-bytes.ts';
 import { at, listOf, textOf } from '../text/json.ts';
 import { countTrend } from './count-trend.ts';
 
-const RATE_MAX = 100_000;
+const RATE_MAX = fieldMax(accumulationFields.rate);
 
 const isSameKind = (a: Pick<KindGrowth, 'name' | 'resource'>, b: KindGrowth): boolean =>
   a.resource === b.resource && (a.resource !== 'customresources' || a.name === b.name);

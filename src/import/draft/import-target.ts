@@ -1,5 +1,7 @@
 /** What the parts of an import of pasted files share. */
-import { type InputKind, kindName } from '../formats/detect.ts';
+
+import { kindName } from '../formats/detect.ts';
+import type { InputKind } from '../formats/input-kinds.ts';
 import type { PastedFile } from '../formats/pasted-file.ts';
 import type { Draft } from '../prometheus/draft.ts';
 import type { Diagnostics } from '../text/diagnostics.ts';

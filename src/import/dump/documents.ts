@@ -5,7 +5,8 @@
 
 import { SYNTAX_CHARS, syntaxOf } from '../../scenario/syntax/flow-style.ts';
 import { hostObjectOfText } from '../configuration/host-files.ts';
-import { detect, type InputKind, unusable } from '../formats/detect.ts';
+import { detect, unusable } from '../formats/detect.ts';
+import type { InputKind } from '../formats/input-kinds.ts';
 import type { Place } from '../text/diagnostics.ts';
 import type { Json } from '../text/json.ts';
 import { otherToolOfText } from './other-tools.ts';

@@ -5,7 +5,7 @@
 
 import { parseManifest } from '../../scenario/syntax/parse-manifest.ts';
 import { plainYaml } from '../../scenario/syntax/saved-text.ts';
-import { RENDER_HINT } from '../formats/detect.ts';
+import { RENDER_HINT } from '../formats/input-kinds.ts';
 import { isMap, type Json } from '../text/json.ts';
 import { LineSplitter } from '../text/lines.ts';
 import type { ObjectReader, ObjectSink } from './documents.ts';

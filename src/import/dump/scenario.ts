@@ -1,6 +1,9 @@
 /** Turns the collected objects into valid scenario text. */
 
 import { formatUnit } from '../../../spec/units/index.ts';
+import { controlPlaneFields } from '../../scenario/fields/kubernetes.ts';
+import { templateFields } from '../../scenario/fields/kubernetes-objects.ts';
+import { fieldDefault, withinField } from '../../scenario/schema/field-numbers.ts';
 import { pathsOfPod } from '../configuration/client-paths.ts';
 import { withMachines } from '../configuration/declared/machines.ts';
 import { auditOf, noteUnreadFiles, schedulerFlagsOf } from '../configuration/named-files.ts';
@@ -46,7 +49,7 @@ export interface ScenarioOptions {
 
 /** Maximum pod-to-node assignments in a scenario. Above it, all pods are placed afresh. */
 const PLACEMENTS_MAX = 200_000;
-const POD_BYTES = 5000;
+const POD_BYTES = fieldDefault(templateFields.size);
 const ASSUMED_MEMBERS_MAX = 5;
 /** The name of the events resource in --etcd-servers-overrides. */
 const EVENTS = '/events';
@@ -251,7 +254,10 @@ function controlPlaneOf(
   const replicas = Math.max(hosts.length, configuration.replicasOf('kube-apiserver'));
   const [host] = hosts;
   return compact({
-    replicas: replicas > 1 || host !== undefined ? Math.min(20, replicas) : undefined,
+    replicas:
+      replicas > 1 || host !== undefined
+        ? withinField(controlPlaneFields.replicas, replicas)
+        : undefined,
     cores: host === undefined ? undefined : Math.max(1, Math.floor(host.cpuMilli / 1000)),
     memory:
       host === undefined ? undefined : formatUnit('bytes', Math.max(2 ** 30, host.memoryBytes)),

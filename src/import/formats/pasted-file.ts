@@ -1,37 +1,29 @@
 /** A file of output that people paste, after it was read once. */
+
 import { plainText } from '../../scenario/syntax/saved-text.ts';
 import type { CalibrateInput } from '../disk/types.ts';
 import { type Paste, readPaste } from '../pasted/paste.ts';
-import { type DetectedInput, detected, type InputKind } from './detect.ts';
+import { type DetectedInput, detected } from './detect.ts';
+import type { InputKind } from './input-kinds.ts';
+import { formatOf } from './input-kinds.ts';
 
 /** Of a streamed log, `text` is only the start. */
 export interface PastedFile extends CalibrateInput, Paste {
   readonly kinds: readonly InputKind[];
 }
 
-const READ_BY_LINE: readonly InputKind[] = [
-  'fio-text',
-  'fio-json',
-  'etcd-perf',
-  'etcd-log',
-  'endpoint-status',
-  'talos-status',
-  'endpoint-health',
-  'alarm-list',
-  'check-perf',
-  'ping',
-  'mtr',
-  'peer-histogram',
-];
+function isReadByLine(kind: InputKind): boolean {
+  return kind === 'etcd-log' || (kind !== 'prometheus' && formatOf(kind).isOutput !== undefined);
+}
 
 export function isPasted(kinds: readonly InputKind[]): boolean {
-  return kinds.some((kind) => kind === 'fio-log' || READ_BY_LINE.includes(kind));
+  return kinds.some((kind) => kind === 'fio-log' || isReadByLine(kind));
 }
 
 /** A CSV or a latency log has one format throughout, and its reader names each faulty row. */
 function pasteOf(kinds: readonly InputKind[], chunks: Iterable<string>): Paste {
   const hasMetrics = kinds.includes('prometheus');
-  const isRead = hasMetrics || kinds.some((kind) => READ_BY_LINE.includes(kind));
+  const isRead = hasMetrics || kinds.some(isReadByLine);
   return readPaste(isRead ? chunks : [], {
     hasLog: kinds.includes('etcd-log'),
     hasMetrics: hasMetrics && !kinds.includes('peer-histogram'),

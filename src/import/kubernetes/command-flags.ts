@@ -1,4 +1,5 @@
 /** Parses the flags of a command line, and converts those of node components to their fields. */
+import { kubeletFields } from '../../scenario/fields/kubernetes-nodes.ts';
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from '../text/json.ts';
 
 export type Flags = Readonly<Record<string, string>>;
@@ -50,21 +51,16 @@ function fieldsOf(flags: Flags, flagOfField: Flags): JsonMap {
   return fields;
 }
 
+/** The kubelet's flag for each field that has one. */
+export const KUBELET_FLAGS: Flags = Object.fromEntries(
+  Object.entries(kubeletFields).flatMap(([name, { flag }]) =>
+    flag?.startsWith('--') ? [[name, flag.slice(2)]] : [],
+  ),
+);
+
 /** The fields of a KubeletConfiguration that these flags set. */
 export function kubeletFieldsOf(flags: Flags): JsonMap {
-  return fieldsOf(flags, {
-    maxPods: 'max-pods',
-    kubeAPIQPS: 'kube-api-qps',
-    kubeAPIBurst: 'kube-api-burst',
-    eventRecordQPS: 'event-qps',
-    eventBurst: 'event-burst',
-    registryPullQPS: 'registry-qps',
-    registryBurst: 'registry-burst',
-    serializeImagePulls: 'serialize-image-pulls',
-    nodeStatusUpdateFrequency: 'node-status-update-frequency',
-    syncFrequency: 'sync-frequency',
-    runtimeRequestTimeout: 'runtime-request-timeout',
-  });
+  return fieldsOf(flags, KUBELET_FLAGS);
 }
 
 /** The KubeProxyConfiguration that these flags describe. */

@@ -1,5 +1,8 @@
 /** Fits `kubernetes.calibration`: the CPU and memory use that objects and load do not explain. */
+
 import { COMPONENT_FIELDS } from '../../../spec/scenario/index.ts';
+import { componentGroup } from '../../scenario/fields/calibration.ts';
+import { withinField } from '../../scenario/schema/field-numbers.ts';
 import { observedUse, type Use } from './components.ts';
 import type { Draft } from './draft.ts';
 import { machineFactor } from './machine-factor.ts';
@@ -7,9 +10,6 @@ import type { Questions } from './questions.ts';
 import { nodesOf } from './sets.ts';
 
 const PATH = 'kubernetes.calibration';
-/** The valid range of `cpuFactor`. */
-const FACTOR_MIN = 0.01;
-const FACTOR_MAX = 100;
 /** The slowest virtual machine that was measured took this many times the reference's time. */
 const SLOWNESS_MAX = 3;
 
@@ -23,7 +23,7 @@ const megabytes = (bytes: number): string => `${Math.round(bytes / 1e6)}MB`;
  */
 function cpuFactors(realCores: number, use: Use): { cpuFactor: number; idleFactor?: number } {
   const { component, cores, idleCores = 0 } = use;
-  const even = Math.min(FACTOR_MAX, Math.max(FACTOR_MIN, realCores / cores));
+  const even = withinField(componentGroup.fields.cpuFactor, realCores / cores);
   if (component !== 'kube-apiserver' || idleCores === 0 || even <= 1 || even >= SLOWNESS_MAX) {
     return { cpuFactor: rounded(even) };
   }

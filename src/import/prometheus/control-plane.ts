@@ -1,4 +1,5 @@
 /** Adds the control plane's version, hosts and API server settings, where the dump has none. */
+import { IN_FLIGHT_DEFAULTS } from '../../../spec/limits/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
 import type { Diagnostics } from '../text/diagnostics.ts';
 import { nearestVersion } from '../text/versions.ts';
@@ -16,7 +17,7 @@ const ASSUMED_CORES = 8;
 /** As in general-purpose cloud instances. */
 const ASSUMED_GIB_PER_CORE = 4;
 /** The sum of the two default in-flight limits. */
-const DEFAULT_SEATS = 600;
+const DEFAULT_SEATS = IN_FLIGHT_DEFAULTS.readOnly + IN_FLIGHT_DEFAULTS.mutating;
 /** The feature gates that are imported from metrics. */
 const GATES = ['APIResponseCompression', 'SizeBasedListCostEstimate'];
 

@@ -1,11 +1,11 @@
 /** Gives a draft's database the size of a real one. */
+import { DEFAULT_QUOTA_BYTES } from '../../scenario/components/etcd-args.ts';
 import type { Draft } from './draft.ts';
 
 /** Value size of the etcd keys that are added to represent Events and old revisions. */
 export const FILLER_BYTES = 1900;
 /** Two such keys fill a page of 4 KiB. */
 export const FILLER_FILE_BYTES = 2048;
-export const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024;
 
 export function assumeQuota(draft: Draft, databaseBytes: number): void {
   if (databaseBytes <= DEFAULT_QUOTA_BYTES) return;

@@ -2,7 +2,9 @@
 
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
+import { etcdFields } from '../../scenario/fields/etcd.ts';
 import { WAL_FSYNC_P99_NS } from '../../scenario/reader/profile.ts';
+import { fieldMax } from '../../scenario/schema/field-numbers.ts';
 import { distributionNode } from '../../scenario/schema/print-distribution.ts';
 import {
   distributionOf,
@@ -25,7 +27,7 @@ const HAS_LEADER = 'etcd_server_has_leader';
 const IS_LEADER = 'etcd_server_is_leader';
 const APPLIED = 'etcd_server_proposals_applied_total';
 const HANDLED = 'grpc_server_handled_total';
-const MEMBERS_MAX = 7;
+const MEMBERS_MAX = fieldMax(etcdFields.members);
 /** The writes of a small Kubernetes cluster. */
 const USUAL_WRITES = '50/s';
 export const TOO_SLOW = 'That is slower than etcd’s guidance';

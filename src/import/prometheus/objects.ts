@@ -1,6 +1,8 @@
 /** Adds the nodes and objects that the metrics count and the dump, if there is one, lacks. */
 
 import { isCrdName, type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
+import { kubeletFields } from '../../scenario/fields/kubernetes-nodes.ts';
+import { fieldDefault } from '../../scenario/schema/field-numbers.ts';
 import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
 import { PRESET_RESOURCES } from '../kubernetes/batch/kinds.ts';
 import type { KindCount } from '../kubernetes/tally.ts';
@@ -16,7 +18,7 @@ import { copiesOf, nodesOf, podsOf, setsOf, sumOf } from './sets.ts';
 export const OBJECTS = 'apiserver_storage_objects';
 /** Object counts that were scraped within this many seconds are treated as simultaneous. */
 const SAME_TIME_SECONDS = 60;
-const PODS_PER_NODE = 110;
+const PODS_PER_NODE = fieldDefault(kubeletFields.maxPods);
 /** A dump and a scrape are taken at different times, so their counts differ a little. */
 const MISSING_SHARE_MIN = 0.1;
 const SAMPLES_MIN = 10;

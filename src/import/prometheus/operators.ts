@@ -3,9 +3,12 @@
  * A measured reconcile includes its API calls. `reconcile.time` leaves out those that the declared
  * operator makes itself.
  */
+
 import { groupBy, NS_PER_S } from '../../../engine/core/index.ts';
 import { guessedPlural, pluralAndGroup } from '../../../spec/objects/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
+import { operatorFields } from '../../scenario/fields/kubernetes-operators.ts';
+import { fieldMax } from '../../scenario/schema/field-numbers.ts';
 import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
 import type { Diagnostics } from '../text/diagnostics.ts';
 import { at, listOf, textOf } from '../text/json.ts';
@@ -38,8 +41,8 @@ const RENEWALS_PER_S = 0.5;
 /** Each is a simulated process. The busiest ones are declared. */
 const OPERATORS_MAX = 20;
 /** The limits of the scenario's fields. */
-const WORKERS_MAX = 10_000;
-const REPLICAS_MAX = 20;
+const WORKERS_MAX = fieldMax(operatorFields.workers);
+const REPLICAS_MAX = fieldMax(operatorFields.replicas);
 /** The controller of each preset whose workers `workers` sets. */
 const PRESET_CONTROLLERS = { jobset: 'jobset', kueue: 'job' } as const;
 

@@ -2,6 +2,9 @@
  * Finds out how many API servers the metrics cover. Every node renews its Lease at a fixed rate, so
  * the renewals that the scraped servers count show their share of the clients.
  */
+
+import { kubeletFields } from '../../scenario/fields/kubernetes-nodes.ts';
+import { fieldDefault } from '../../scenario/schema/field-numbers.ts';
 import type { Diagnostics } from '../text/diagnostics.ts';
 import { at, listOf, numberOf } from '../text/json.ts';
 import { significant } from '../text/units.ts';
@@ -15,7 +18,7 @@ import type { ScrapedLabels } from './series.ts';
 const PATH = 'kubernetes.controlPlane';
 /** A kubelet renews its Lease four times per duration. */
 const RENEWALS_PER_DURATION = 4;
-const DURATION_S = 40;
+const DURATION_S = fieldDefault(kubeletFields.nodeLeaseDurationSeconds);
 /** Above this share of the renewals, the rest is put down to nodes that are down or new. */
 const SHARE_MAX = 0.75;
 /** The edges of the observed time blur a smaller number of renewals. */

@@ -2,9 +2,12 @@
  * The allow list of flags and environment variables. Any other value can be a credential, so it
  * reaches no scenario, message or saved capture.
  */
+
+import { expectedFlagValue, flagRule } from '../../../spec/limits/index.ts';
 import { parseGoDuration } from '../../../spec/units/index.ts';
 import { etcdFlagType } from '../../scenario/components/etcd-flags.ts';
 import { isKubernetesFlag } from '../../scenario/components/kubernetes-flags.ts';
+import { AUDIT_MODES } from '../../scenario/components/real-flags.ts';
 import { withoutUserInfo } from '../text/user-info.ts';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
@@ -12,19 +15,17 @@ const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 const NUMBER_OR_BOOLEAN = /^(true|false|t|f|[-+]?[\d.]+(e\d+)?)$/i;
 export const isDuration = (text: string): boolean => !Number.isNaN(parseGoDuration(text));
 const SCALAR = { test: (text: string) => NUMBER_OR_BOOLEAN.test(text) || isDuration(text) };
-/** Known Kubernetes flags with such a name take a scalar. */
+/** Known Kubernetes flags with such a name take a scalar, even if they have no `flagRule`. */
 const SCALAR_NAME =
-  /^(concurrent|max|enable|disable|mirroring|shutdown)-|-(burst|deadline|delay|duration|enabled?|interval|period|qps|rate|seconds|size|threshold|timeout|ttl|wait|workers|max(age|backup|size))$/;
-const SCALAR_FLAGS = words(`anonymous-auth apiserver-count audit-log-compress
-  audit-webhook-initial-backoff configure-cloud-routes contention-profiling goaway-chance
-  horizontal-pod-autoscaler-downscale-stabilization horizontal-pod-autoscaler-tolerance
-  http2-max-streams-per-connection leader-elect node-status-update-frequency profiling
-  service-account-lookup use-service-account-credentials v watch-cache`);
+  /^v$|^(concurrent|max|enable|disable|mirroring|shutdown)-|-(burst|deadline|delay|duration|enabled?|interval|period|qps|rate|seconds|size|threshold|timeout|ttl|wait|workers|max(age|backup|size))$/;
 
 const oneOf = (values: string): RegExp => new RegExp(`^(${values})$`);
 const listOf = (item: string): RegExp => new RegExp(`^[ ,]*((${item})( *,[ ,]*| *$))*$`);
+const choicesOf = (flag: string): Pick<RegExp, 'test'> => ({
+  test: (text) => text !== '' && expectedFlagValue(flag, text) === undefined,
+});
 const PLUGINS = listOf('[A-Z][A-Za-z]*[a-z]');
-const AUDIT_MODE = oneOf('batch|blocking|blocking-strict');
+const AUDIT_MODE = oneOf(AUDIT_MODES.join('|'));
 const MEDIA_TYPE = oneOf('application/(json|yaml|cbor|vnd\\.kubernetes\\.protobuf)');
 
 /** The other allowed flags, each with the form of its value. */
@@ -40,12 +41,12 @@ const FORMS: ReadonlyMap<string, Pick<RegExp, 'test'>> = new Map([
   ['disable-admission-plugins', PLUGINS],
   ['emulated-version', listOf('(kube=)?\\d\\.\\d+')],
   ['enable-admission-plugins', PLUGINS],
-  ['endpoint-reconciler-type', oneOf('lease|master-count|none')],
+  ['endpoint-reconciler-type', choicesOf('endpoint-reconciler-type')],
   ['experimental-backend-bbolt-freelist-type', oneOf('array|map')],
   ['feature-gates', listOf('(kube:)?[A-Z][A-Za-z\\d]* *= *([tT]rue|[fF]alse|TRUE|FALSE)')],
   ['kube-api-content-type', MEDIA_TYPE],
   ['log-level', oneOf('debug|info|warn|error|panic|fatal')],
-  ['logging-format', oneOf('text|json')],
+  ['logging-format', choicesOf('logging-format')],
   ['metrics', oneOf('basic|extensive')],
   ['service-node-port-range', /^\d{1,5}([-+]\d{1,5})?$/],
   ['storage-backend', oneOf('etcd[23]')],
@@ -54,8 +55,9 @@ const FORMS: ReadonlyMap<string, Pick<RegExp, 'test'>> = new Map([
   ['watch-cache-sizes', listOf('[a-z][a-z\\d.-]*#\\d+')],
 ]);
 
-/** Harmless flags that describe only the site: its certificates, networks and identities. */
-const OF_THE_SITE = /cert|cidr|^initial-|-initial-corrupt|authentication|signing|discovery/;
+/** Harmless flags that describe only the site: its certificates, networks, logs and identities. */
+const OF_THE_SITE =
+  /cert|cidr|^initial-|-initial-corrupt|authentication|signing|discovery|(node|secure)-port$|privileged|log-flush|token-expiration/;
 
 /** Flags that name a file. Only their presence is imported. */
 const FILE_FLAGS = words(`audit-log-path audit-policy-file audit-webhook-config-file config
@@ -70,11 +72,16 @@ const GO_VARIABLES: Readonly<Record<string, RegExp>> = {
   GOMEMLIMIT: /^(\d{1,19}(B|[KMGT]iB)?|off)$/,
 };
 
+function takesScalar(name: string): boolean {
+  const type = flagRule(name)?.type;
+  return type === undefined ? SCALAR_NAME.test(name) : type !== 'choice' && type !== 'ports';
+}
+
 /** Whether a scenario keeps the flag, given a value of the right form. */
 export function isSetting(name: string): boolean {
   if (FORMS.has(name)) return true;
   if (OF_THE_SITE.test(name)) return false;
-  if (isKubernetesFlag(name) && (SCALAR_FLAGS.has(name) || SCALAR_NAME.test(name))) return true;
+  if (isKubernetesFlag(name) && takesScalar(name)) return true;
   return (etcdFlagType(name) ?? 'string') !== 'string';
 }
 

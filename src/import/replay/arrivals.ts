@@ -5,7 +5,9 @@
 import type { PodTemplateScenario, TracePod } from '../../../spec/scenario/index.ts';
 import { nameRefusals } from '../../scenario/api-rules/refusals.ts';
 import { PODS_IN_ALL_MAX } from '../../scenario/derived/size-limits.ts';
+import { templateFields } from '../../scenario/fields/kubernetes-objects.ts';
 import { readPodSpec } from '../../scenario/kubernetes/pod-spec-value.ts';
+import { fieldDefault } from '../../scenario/schema/field-numbers.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
 import { NOWHERE, type Place } from '../text/diagnostics.ts';
 import type { TraceArrival, TraceReadOptions } from './types.ts';
@@ -13,7 +15,7 @@ import type { TraceArrival, TraceReadOptions } from './types.ts';
 /** The image of all replayed pods. It is preloaded on every node. */
 export const TRACE_IMAGE = 'trace:1';
 export const TRACE_KIND = 'row';
-const POD_BYTES = 5000;
+const POD_BYTES = fieldDefault(templateFields.size);
 const STOPS_AFTER_NS = 1e9;
 /** Assumed fractions of its CPU and memory requests that a pod uses. */
 const CPU_USE = 0.5;

@@ -1,6 +1,12 @@
 /** Maps the version of a real component to the nearest one that is modelled. */
+import { MODELLED_MINORS } from '../../../spec/limits/index.ts';
+import { etcdVersions } from '../../scenario/components/etcd-flags.ts';
 
-const MINORS = { Kubernetes: [1, 28, 37], etcd: [3, 4, 7] } as const;
+const etcdMinors = etcdVersions.map((version) => Number(version.split('.')[1]));
+const MINORS = {
+  Kubernetes: [1, MODELLED_MINORS.first, MODELLED_MINORS.last],
+  etcd: [3, etcdMinors[0], Math.max(...etcdMinors)],
+} as const;
 
 export interface NearestVersion {
   /** The version as given, up to its build information. */

@@ -48,7 +48,7 @@ const NS_PER_HOUR = 3600e9;
 /** Source: etcd server/embed/config.go `maxElectionMs`. */
 const ELECTION_MS_MAX = 50_000;
 /** Source: etcd server/storage/quota.go `DefaultQuotaBytes`. */
-const QUOTA_BYTES_DEFAULT = 2 * 1024 * 1024 * 1024;
+export const DEFAULT_QUOTA_BYTES = Number(modelledFlags['quota-backend-bytes'].value);
 
 /** '3.5.21' to '3.5', or null for a version that is not modelled. */
 export function minorOf(version: string): EtcdMinor | null {
@@ -223,32 +223,31 @@ function settingsOf(
   flagsWithoutEffect: readonly string[],
   problem: FlagProblem,
 ): FlagSettings {
-  const number = (name: string, fallback: number) =>
-    args[name] === undefined ? fallback : Number(args[name]);
+  const number = (name: string): number => Number(args[name] ?? modelledFlags[name].value);
   const old = minor === '3.4' || minor === '3.5';
-  const heartbeatMs = number('heartbeat-interval', 100);
-  const electionMs = number('election-timeout', 1000);
+  const heartbeatMs = number('heartbeat-interval');
+  const electionMs = number('election-timeout');
   const given = args['election-timeout'] === undefined ? 'heartbeat-interval' : 'election-timeout';
   checkElection(heartbeatMs, electionMs, given, problem);
-  const quota = number('quota-backend-bytes', 0);
+  const quota = number('quota-backend-bytes');
   const catchUp =
     args['snapshot-catchup-entries'] ?? args['experimental-snapshot-catchup-entries'] ?? '5000';
   return {
     heartbeatIntervalNs: heartbeatMs * NS_PER_MS,
     electionTimeoutNs: electionMs * NS_PER_MS,
     preVote: isTrue(args['pre-vote'], minor !== '3.4'),
-    snapshotCount: number('snapshot-count', old ? 100_000 : 10_000),
+    snapshotCount: Number(args['snapshot-count'] ?? (old ? 100_000 : 10_000)),
     snapshotCatchUpEntries: Number(catchUp),
     quotaBackendBytes:
-      quota < 0 ? Number.POSITIVE_INFINITY : quota === 0 ? QUOTA_BYTES_DEFAULT : quota,
-    maxRequestBytes: number('max-request-bytes', 1.5 * 1024 * 1024),
-    maxTxnOps: number('max-txn-ops', 128),
+      quota < 0 ? Number.POSITIVE_INFINITY : quota === 0 ? DEFAULT_QUOTA_BYTES : quota,
+    maxRequestBytes: number('max-request-bytes'),
+    maxTxnOps: number('max-txn-ops'),
     ...backendBatch(args, problem),
     ...compaction(args, problem),
     ...pageWrites(args),
     strictReconfigCheck: isTrue(args['strict-reconfig-check'], true),
     flagsWithoutEffect,
-    maxLearners: number('max-learners', 1),
+    maxLearners: number('max-learners'),
   };
 }
 

@@ -16,7 +16,7 @@ type Flags = Readonly<Record<string, string>>;
 
 /** The flags that must have their value only while the audit backend is on. */
 const AUDIT_BACKENDS = { log: 'audit-log-path', webhook: 'audit-webhook-config-file' } as const;
-const AUDIT_MODES = ['batch', 'blocking', 'blocking-strict'];
+export const AUDIT_MODES = ['batch', 'blocking', 'blocking-strict'];
 const AUTHORIZATION_MODES = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
 
 const LISTS = {

@@ -1,7 +1,7 @@
 /** Fields of objects that pile up without a load that creates them. */
 import * as field from '../schema/field.ts';
 
-const fields = {
+export const accumulationFields = {
   name: field.string({
     description: 'Unique name. For customresources it is the kind: the name of its object sets.',
     required: true,
@@ -42,7 +42,9 @@ const fields = {
 const description = 'The growth of one kind.';
 
 export const accumulation = field.list(
-  field.group(() => ({ name: 'accumulation', description, fields }), { description }),
+  field.group(() => ({ name: 'accumulation', description, fields: accumulationFields }), {
+    description,
+  }),
   {
     description:
       'Kinds that grow, for `uptime` and the forecast of the database. An entry sends no ' +

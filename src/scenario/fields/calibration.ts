@@ -3,7 +3,7 @@
 import type { ValueOf } from '../schema/field.ts';
 import * as field from '../schema/field.ts';
 
-const componentGroup = {
+export const componentGroup = {
   name: 'componentCalibration',
   description: 'Corrections and observed use of one component.',
   fields: {

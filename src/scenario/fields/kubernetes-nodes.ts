@@ -5,28 +5,37 @@ import * as field from '../schema/field.ts';
 import * as need from '../schema/need.ts';
 import { networkPluginGroup } from './network-plugin.ts';
 
-const kubeletFields = {
+export const kubeletFields = {
   kubeAPIQPS: field.number({
     description: 'API calls per second.',
     defaultNote: '50; 5 before 1.27',
     min: '0.1',
+    flag: '--kube-api-qps',
   }),
   kubeAPIBurst: field.integer({
     description: 'Calls at once.',
     defaultNote: '100; 10 before 1.27',
     min: '1',
+    flag: '--kube-api-burst',
   }),
   eventRecordQPS: field.number({
     description: 'Events per second. 0 is documented as unlimited, but client-go treats it as 5.',
     defaultNote: '50; 5 before 1.27',
     min: '0',
+    flag: '--event-qps',
   }),
   eventBurst: field.integer({
     description: 'Burst of the event rate limit.',
     defaultNote: '100; 10 before 1.27',
     min: '1',
+    flag: '--event-burst',
   }),
-  maxPods: field.integer({ description: 'Maximum pods per node.', default: '110', min: '1' }),
+  maxPods: field.integer({
+    description: 'Maximum pods per node.',
+    default: '110',
+    min: '1',
+    flag: '--max-pods',
+  }),
   nodeLeaseDurationSeconds: field.integer({
     description: 'Duration of the node lease. It is renewed every quarter of this time.',
     default: '40',
@@ -37,9 +46,11 @@ const kubeletFields = {
     description: 'How often the status is computed.',
     default: '10s',
     min: '1s',
+    flag: '--node-status-update-frequency',
   }),
   nodeStatusReportFrequency: field.duration({
-    description: 'How often an unchanged status is sent.',
+    description:
+      'How often an unchanged status is sent. If only `nodeStatusUpdateFrequency` is set, it has that value, as in the kubelet.',
     default: '5m',
     min: '1s',
   }),
@@ -48,11 +59,13 @@ const kubeletFields = {
       "Interval of the periodic pod sync. Each sync reads the pod's claims and volumes again.",
     default: '1m',
     min: '1s',
+    flag: '--sync-frequency',
   }),
   serializeImagePulls: field.boolean({
     description: 'Pull one image at a time.',
     defaultNote: 'true, unless maxParallelImagePulls is above 1',
     example: 'false',
+    flag: '--serialize-image-pulls',
   }),
   maxParallelImagePulls: field.integer({
     description: 'Maximum parallel pulls. 0: no limit, if they are not serialized.',
@@ -63,12 +76,14 @@ const kubeletFields = {
     description: 'Pulls per second. 0: no limit.',
     default: '5',
     min: '0',
+    flag: '--registry-qps',
   }),
   registryBurst: field.integer({
     description: 'Burst of the pull rate limit.',
     default: '10',
     min: '1',
     needs: need.given('registryPullQPS'),
+    flag: '--registry-burst',
   }),
   eventedPLEG: field.boolean({
     description: 'Use container events instead of a relist every second.',
@@ -79,6 +94,7 @@ const kubeletFields = {
     description: 'Timeout of a runtime call. Sandbox calls get twice this time.',
     default: '2m',
     min: '1s',
+    flag: '--runtime-request-timeout',
   }),
   configMapAndSecretChangeDetectionStrategy: field.choice(['Watch', 'Cache', 'Get'], {
     description: 'How the kubelet detects changes to ConfigMaps and Secrets.',
@@ -160,7 +176,8 @@ const kubeProxyFields = {
     needs: need.is('mode', 'iptables'),
   }),
   minSyncPeriod: field.duration({
-    description: 'Minimum time between two syncs. Before 1.34, measured between their starts.',
+    description:
+      'Minimum time between two syncs. Before 1.34, measured between their starts. A real kube-proxy in ipvs mode defaults to 0s.',
     default: '1s',
     min: '0s',
     needs: need.is('mode', 'iptables', 'ipvs', 'nftables', 'ebpf'),

@@ -5,6 +5,7 @@ import { storedSpec } from '../pod-spec/unread-spec.ts';
 import type { Group, ValueOf } from '../schema/field.ts';
 import * as field from '../schema/field.ts';
 import * as need from '../schema/need.ts';
+import { AUTOSCALER, JOBS, kindsWithPods, SURGING, WITH_PODS } from './kind-groups.ts';
 import { controllerFields } from './kubernetes-controllers.ts';
 import { imageGroup } from './kubernetes-nodes.ts';
 import { storageFields } from './kubernetes-storage.ts';
@@ -213,8 +214,6 @@ export const templateGroup: Group<typeof templateFields> = {
   },
 };
 
-export const kindsWithPods = [...kindsWith('declarable', 'workload'), 'Pod'] as const;
-
 const kinds = [...new Set([...kindsWithPods, 'JobSet' as const, ...kindsWith('declarable')])];
 
 const claimFields = {
@@ -263,6 +262,7 @@ export const objectSetFields = {
     description: "CustomResource: its CRD's name. This declares the kind, as `crds` does.",
     defaultNote: 'no particular kind',
     example: 'trainjobs.trainer.example.com',
+    kinds: ['CustomResource'],
   }),
   name: field.string({
     description: 'Object name. Copies are named NAME-0, NAME-1 and so on.',
@@ -287,8 +287,9 @@ export const objectSetFields = {
     default: '1',
     min: '0',
     max: '1000000',
+    kinds: [...kindsWith('declarable', 'replicated'), ...JOBS, ...AUTOSCALER],
   }),
-  template: field.group(() => templateGroup, { description: 'Its pods.' }),
+  template: field.group(() => templateGroup, { description: 'Its pods.', kinds: WITH_PODS }),
   size: field.bytes({
     description: 'Bytes of the object itself.',
     defaultNote: 'a typical size for the kind',
@@ -298,6 +299,7 @@ export const objectSetFields = {
     description: 'ConfigMap, Secret: kubelets read it once, and do not watch it.',
     defaultNote: 'false',
     example: 'true',
+    kinds: ['ConfigMap', 'Secret'],
   }),
   labels: labels('Namespace: labels that pod affinity terms can select.', '{ team: shop }'),
   selector: labels(
@@ -308,6 +310,7 @@ export const objectSetFields = {
   service: field.choice(['none', 'ClusterIP', 'NodePort', 'LoadBalancer', 'Headless'], {
     description: 'Workloads: create a service of this type for each copy.',
     default: 'none',
+    kinds: [...WITH_PODS, 'Service'],
   }),
   nodes: field.list(field.string({ description: 'Name of a node.', example: 'worker-0' }), {
     description:
@@ -317,6 +320,7 @@ export const objectSetFields = {
     needs: need.where('initial objects, not those of a `create` load', ({ path }) =>
       path.startsWith('kubernetes.objects'),
     ),
+    kinds: WITH_PODS,
   }),
   pending: field.integer({
     description:
@@ -327,27 +331,34 @@ export const objectSetFields = {
     needs: need.where('initial objects, not those of a `create` load', ({ path }) =>
       path.startsWith('kubernetes.objects'),
     ),
+    kinds: [...WITH_PODS, 'PersistentVolumeClaim'],
   }),
   claims: field.list(
     field.group(
       () => ({ name: 'claim', description: 'A volume claim template.', fields: claimFields }),
       { description: 'A volume claim template.' },
     ),
-    { description: 'StatefulSet: volume claim templates.' },
+    { description: 'StatefulSet: volume claim templates.', kinds: ['StatefulSet'] },
   ),
   ...storageFields,
   hard: field.group(
     () => ({ name: 'hard', description: 'Limits of a quota.', fields: hardFields }),
     {
       description: 'ResourceQuota: limits above which new objects in the namespace are rejected.',
+      kinds: ['ResourceQuota'],
     },
   ),
-  value: field.integer({ description: 'PriorityClass: its value.', default: '0' }),
+  value: field.integer({
+    description: 'PriorityClass: its value.',
+    default: '0',
+    kinds: ['PriorityClass'],
+  }),
   strategy: field.choice(['RollingUpdate', 'Recreate', 'OnDelete'], {
     description:
       'Update strategy. Recreate is for Deployments. OnDelete is for StatefulSets and ' +
       'DaemonSets, and replaces pods only when they are deleted.',
     default: 'RollingUpdate',
+    kinds: kindsWith('rolling'),
   }),
   maxSurge: field.string({
     description:
@@ -355,6 +366,7 @@ export const objectSetFields = {
     defaultNote: '25%; of a DaemonSet 0',
     example: '10%',
     needs: need.is('strategy', 'RollingUpdate'),
+    kinds: SURGING,
   }),
   maxUnavailable: field.string({
     description: 'Maximum number of unavailable pods.',
@@ -364,56 +376,67 @@ export const objectSetFields = {
       'strategy: RollingUpdate, and no minAvailable',
       ({ own }) => own.strategy === 'RollingUpdate' && own.minAvailable === undefined,
     ),
+    kinds: [...SURGING, 'PodDisruptionBudget'],
   }),
   minAvailable: field.string({
     description: 'PodDisruptionBudget: minimum number of available pods.',
     example: '80%',
+    kinds: ['PodDisruptionBudget'],
   }),
   podManagementPolicy: field.choice(['OrderedReady', 'Parallel'], {
     description: 'StatefulSet: start pods in order, or in parallel.',
     default: 'OrderedReady',
+    kinds: ['StatefulSet'],
   }),
   completions: field.integer({
     description: 'Job: pods that must succeed.',
     defaultNote: 'replicas',
     min: '1',
+    kinds: JOBS,
   }),
   parallelism: field.integer({
     description: 'Job: pods that run in parallel.',
     defaultNote: 'replicas',
     min: '1',
+    kinds: JOBS,
   }),
   every: field.duration({
     description: 'CronJob: time between two jobs.',
     default: '1m',
     min: '1s',
+    kinds: ['CronJob'],
   }),
   concurrencyPolicy: field.choice(['Allow', 'Forbid', 'Replace'], {
     description:
       'CronJob: whether a new Job runs concurrently with the previous one, waits, or replaces it.',
     default: 'Allow',
+    kinds: ['CronJob'],
   }),
   ...controllerFields,
   target: field.string({
     description: 'HorizontalPodAutoscaler: name of the object set that it scales.',
     example: 'web',
+    kinds: AUTOSCALER,
   }),
   maxReplicas: field.integer({
     description: 'HorizontalPodAutoscaler: maximum replicas. `replicas` is the minimum.',
     default: '10',
     min: '1',
+    kinds: AUTOSCALER,
   }),
   targetCpuUtilization: field.ratio({
     description: 'HorizontalPodAutoscaler: target ratio of used to requested CPU.',
     default: '80%',
     min: '0.01',
     max: '10',
+    kinds: AUTOSCALER,
   }),
   cpuDemand: field.cpu({
     description: "HorizontalPodAutoscaler: total CPU demand, shared by the target's ready pods.",
     defaultNote: 'each pod uses half of its request, at any replica count',
     min: '0',
     example: '"4"',
+    kinds: AUTOSCALER,
   }),
 };
 

@@ -1,6 +1,11 @@
 /** Converts the parsed Kubernetes part of a scenario to model input. */
 
-import { MODELLED_MINORS, SYNC_FLAGS } from '../../../spec/limits/index.ts';
+import {
+  ELECTION_DEFAULTS,
+  IN_FLIGHT_DEFAULTS,
+  MODELLED_MINORS,
+  SYNC_FLAGS,
+} from '../../../spec/limits/index.ts';
 import { type ContainerImage, findKind, minorVersion } from '../../../spec/objects/index.ts';
 import {
   type ApiServerGate,
@@ -342,8 +347,11 @@ class Parts {
       ...pathSettingsOf(v),
       eventsEtcd: v.eventsEtcd,
       priorityAndFairness: flags.boolean('enable-priority-and-fairness', true),
-      maxRequestsInFlight: flags.number('max-requests-inflight', 400),
-      maxMutatingRequestsInFlight: flags.number('max-mutating-requests-inflight', 200),
+      maxRequestsInFlight: flags.number('max-requests-inflight', IN_FLIGHT_DEFAULTS.readOnly),
+      maxMutatingRequestsInFlight: flags.number(
+        'max-mutating-requests-inflight',
+        IN_FLIGHT_DEFAULTS.mutating,
+      ),
       requestTimeoutNs: flags.durationNs('request-timeout', 60 * S),
       minRequestTimeoutNs: flags.number('min-request-timeout', 1800) * S,
       shutdownDelayNs: flags.durationNs('shutdown-delay-duration', 0),
@@ -531,9 +539,15 @@ function checkSeats(scenario: ApiServerScenario, flags: FlagReader): void {
 function leaderElectionOf(flags: FlagReader): LeaderElectionScenario {
   const election = {
     enabled: flags.boolean('leader-elect', true),
-    leaseDurationNs: flags.durationNs('leader-elect-lease-duration', 15 * S),
-    renewDeadlineNs: flags.durationNs('leader-elect-renew-deadline', 10 * S),
-    retryPeriodNs: flags.durationNs('leader-elect-retry-period', 2 * S),
+    leaseDurationNs: flags.durationNs(
+      'leader-elect-lease-duration',
+      ELECTION_DEFAULTS.leaseDuration * S,
+    ),
+    renewDeadlineNs: flags.durationNs(
+      'leader-elect-renew-deadline',
+      ELECTION_DEFAULTS.renewDeadline * S,
+    ),
+    retryPeriodNs: flags.durationNs('leader-elect-retry-period', ELECTION_DEFAULTS.retryPeriod * S),
     releaseOnExit: false,
   };
   // client-go tools/leaderelection `NewLeaderElector`, with its JitterFactor.

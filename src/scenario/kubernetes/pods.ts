@@ -20,6 +20,7 @@ import {
 } from '../../../spec/objects/index.ts';
 import type { ObjectSetScenario, PodTemplateScenario } from '../../../spec/scenario/index.ts';
 import { podSpecRefusal } from '../api-rules/object-sets.ts';
+import { WITH_PODS } from '../fields/kind-groups.ts';
 import type { ImageValue } from '../fields/kubernetes-nodes.ts';
 import {
   type ObjectSetValue,
@@ -32,7 +33,7 @@ import { podSpecOf } from '../pod-spec/pod-spec.ts';
 import type { Checker } from '../reader/checker.ts';
 import { plainOf } from '../syntax/document.ts';
 import { kindOfSet, resourceOf } from './custom-kinds.ts';
-import { checkKindFields, WITH_PODS } from './kind-fields.ts';
+import { checkKindFields } from './kind-fields.ts';
 import { intOrFraction, updateStrategyOf } from './update-strategy.ts';
 
 const S = 1e9;

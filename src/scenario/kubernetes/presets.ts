@@ -5,6 +5,7 @@
 
 import type { KubernetesValue } from '../fields/kubernetes.ts';
 import { type AgentPreset, type AgentValue, agentGroup } from '../fields/kubernetes-agents.ts';
+import type { NodeGroupValue } from '../fields/kubernetes-nodes.ts';
 import { PRODUCTION_PROFILES, productionGroup } from '../fields/production.ts';
 import type { BaseValue } from '../fields/scenario.ts';
 import type { Checker } from '../reader/checker.ts';
@@ -127,9 +128,29 @@ function withProductionProfile(value: KubernetesValue, checker: Checker): Kubern
   return { ...value, production, nodeGroups };
 }
 
+/** kubelet apis/config/v1beta1/defaults.go `SetDefaults_KubeletConfiguration`. */
+function withReportFrequency(
+  group: NodeGroupValue,
+  index: number,
+  checker: Checker,
+): NodeGroupValue {
+  const written = checker.keysAt(`kubernetes.nodeGroups[${index}].kubelet`);
+  const follows =
+    written.includes('nodeStatusUpdateFrequency') && !written.includes('nodeStatusReportFrequency');
+  if (!follows || checker.reader.options.hasFormerDefaults) return group;
+  const { kubelet } = group;
+  return {
+    ...group,
+    kubelet: { ...kubelet, nodeStatusReportFrequency: kubelet.nodeStatusUpdateFrequency },
+  };
+}
+
 export function withPresets(base: BaseValue, checker: Checker): BaseValue {
   if (base.kubernetes === undefined) return base;
   const agents = base.kubernetes.agents.map((agent, i) => withAgentPreset(agent, i, checker));
-  const kubernetes = { ...withProductionProfile(base.kubernetes, checker), agents };
+  const nodeGroups = base.kubernetes.nodeGroups.map((group, i) =>
+    withReportFrequency(group, i, checker),
+  );
+  const kubernetes = withProductionProfile({ ...base.kubernetes, agents, nodeGroups }, checker);
   return withDistribution(base, kubernetes, checker);
 }

@@ -1,34 +1,11 @@
 /** Validates scheduler profiles. The scheduler does not start with unknown plugins. */
 
 import type { SchedulerProfileScenario } from '../../../spec/scenario/index.ts';
+import { schedulerPlugins, scorePlugins } from '../components/scheduler-plugins.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
 import type { Checker } from '../reader/checker.ts';
 
 type ProfileValue = KubernetesValue['kubeScheduler']['config']['profiles'][number];
-
-/** kubernetes/pkg/scheduler/apis/config/v1/default_plugins.go. */
-export const scorePlugins: readonly string[] = [
-  'TaintToleration',
-  'NodeAffinity',
-  'PodTopologySpread',
-  'InterPodAffinity',
-  'NodeResourcesFit',
-  'NodeResourcesBalancedAllocation',
-  'ImageLocality',
-];
-export const schedulerPlugins: readonly string[] = [
-  ...scorePlugins,
-  'SchedulingGates',
-  'NodeUnschedulable',
-  'NodeName',
-  'NodePorts',
-  'VolumeRestrictions',
-  'NodeVolumeLimits',
-  'VolumeBinding',
-  'VolumeZone',
-  'DynamicResources',
-  'DefaultPreemption',
-];
 
 const DEFAULT_PROFILE: ProfileValue = {
   schedulerName: 'default-scheduler',

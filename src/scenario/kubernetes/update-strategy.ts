@@ -1,27 +1,14 @@
 /** Converts a workload's update strategy to model input. Defaults depend on its kind. */
-import {
-  type IntOrFraction,
-  type KindWith,
-  kindIs,
-  kindsWith,
-} from '../../../spec/objects/index.ts';
+import { type IntOrFraction, type KindWith, kindIs } from '../../../spec/objects/index.ts';
 import type { ObjectSetValue } from '../fields/kubernetes-objects.ts';
 import type { Checker } from '../reader/checker.ts';
 
-interface Strategies {
-  /** The strategy beside RollingUpdate. */
-  readonly other: ObjectSetValue['strategy'];
-  /** Whether it has maxSurge and maxUnavailable. */
-  readonly surges: boolean;
-}
-
-const STRATEGIES: Readonly<Record<KindWith<'rolling'>, Strategies>> = {
-  Deployment: { other: 'Recreate', surges: true },
-  StatefulSet: { other: 'OnDelete', surges: false },
-  DaemonSet: { other: 'OnDelete', surges: true },
+/** The strategy beside RollingUpdate. */
+const OTHER_STRATEGY: Readonly<Record<KindWith<'rolling'>, ObjectSetValue['strategy']>> = {
+  Deployment: 'Recreate',
+  StatefulSet: 'OnDelete',
+  DaemonSet: 'OnDelete',
 };
-
-export const SURGING = kindsWith('rolling').filter((kind) => STRATEGIES[kind].surges);
 
 /** Parses a count or a percentage, such as '2' or '25%'. */
 export function intOrFraction(text: string, path: string, checker: Checker): IntOrFraction {
@@ -40,7 +27,7 @@ export function intOrFraction(text: string, path: string, checker: Checker): Int
 export function updateStrategyOf(value: ObjectSetValue, path: string, checker: Checker) {
   const { kind, strategy } = value;
   const isDaemon = kind === 'DaemonSet';
-  const other = kindIs(kind, 'rolling') ? STRATEGIES[kind].other : null;
+  const other = kindIs(kind, 'rolling') ? OTHER_STRATEGY[kind] : null;
   if (other !== null && strategy !== 'RollingUpdate' && strategy !== other) {
     checker.at(`${path}.strategy`, 'WT1018', `a ${kind} has no strategy ${strategy}`, {
       expected: `RollingUpdate or ${other}`,

@@ -79,7 +79,11 @@ function withoutDefaults(group: Group, given: Written, usual: Written): Written 
   const node: Record<string, WrittenValue> = {};
   for (const [name, value] of Object.entries(given)) {
     const field = group.fields[name];
-    if (field.required !== true && JSON.stringify(value) === JSON.stringify(usual[name])) continue;
+    // Left out, the report frequency would follow the update frequency.
+    const isNeeded =
+      field.required ||
+      (name === 'nodeStatusReportFrequency' && 'nodeStatusUpdateFrequency' in node);
+    if (!isNeeded && JSON.stringify(value) === JSON.stringify(usual[name])) continue;
     // The casts are safe: the value of a group field is a mapping.
     node[name] =
       field.type === 'group' && usual[name] !== undefined

@@ -88,6 +88,8 @@ export interface Field<T = unknown> {
   readonly unit?: 'duration' | 'bytes';
   /** The fault types, load types or workload operations that the field applies to. */
   readonly only?: readonly string[];
+  /** For a field of an object set: the kinds that take it. By default, all do. */
+  readonly kinds?: readonly string[];
   /** Without this, a value other than the default gets a note. With `only`, it is an error. */
   readonly needs?: Need;
   /** Lists how the simulation differs from what a value other than the default says. */

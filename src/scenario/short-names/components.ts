@@ -70,9 +70,12 @@ function ofField(path: string, { type, flag = '' }: Field): ComponentSetting[] {
   if (group !== undefined && component !== undefined) {
     const own = path.slice(group.length);
     const real = Object.hasOwn(NODE_FIELD_NAMES, own) ? NODE_FIELD_NAMES[own] : own;
+    const hasOtherFlag =
+      component === 'kubelet' && flag.startsWith('--') && fold(flag) !== fold(real);
     const modes = component === 'kube-proxy' && /syncPeriod$/i.test(own) ? PROXY_MODES : [];
     return [
       { component, name: real, path },
+      ...(hasOtherFlag ? [{ component, name: flag.slice(2), path }] : []),
       ...modes.map((mode) => ({ component, name: `${mode}.${own}`, path, mode })),
     ];
   }

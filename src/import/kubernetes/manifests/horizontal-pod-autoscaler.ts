@@ -2,6 +2,8 @@
 
 import type * as v1 from 'kubernetes-types/autoscaling/v1.js';
 import type * as v2 from 'kubernetes-types/autoscaling/v2.js';
+import { objectSetFields } from '../../../scenario/fields/kubernetes-objects.ts';
+import { fieldDefault } from '../../../scenario/schema/field-numbers.ts';
 import { kindOf } from '../../reader/kinds.ts';
 import { inert, notModelled, OTHER_FIELDS, type TableFor } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
@@ -11,7 +13,7 @@ import { ANY_OBJECT } from './metadata.ts';
 import type { ObjectContent } from './readers.ts';
 
 /** The target of an autoscaler without metrics. */
-const TARGET_PERCENT = 80;
+const TARGET_PERCENT = 100 * fieldDefault(objectSetFields.targetCpuUtilization);
 
 const METRIC = {
   type: text,

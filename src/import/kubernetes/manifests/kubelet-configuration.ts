@@ -33,12 +33,5 @@ export const KUBELET_CONFIGURATION = {
 export type KubeletManifest = Read<typeof KUBELET_CONFIGURATION>;
 
 export function kubeletOf({ featureGates, ...settings }: KubeletManifest): JsonMap {
-  const isParallel = (settings.maxParallelImagePulls ?? 0) > 1;
-  return compact({
-    ...settings,
-    nodeStatusReportFrequency:
-      settings.nodeStatusReportFrequency ?? settings.nodeStatusUpdateFrequency,
-    serializeImagePulls: settings.serializeImagePulls ?? (isParallel ? false : undefined),
-    eventedPLEG: unless(false, featureGates?.EventedPLEG),
-  });
+  return compact({ ...settings, eventedPLEG: unless(false, featureGates?.EventedPLEG) });
 }

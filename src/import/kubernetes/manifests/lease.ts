@@ -2,6 +2,7 @@
 
 import type { Lease } from 'kubernetes-types/coordination/v1.js';
 import { NS_PER_S } from '../../../../engine/core/index.ts';
+import { ELECTION_DEFAULTS } from '../../../../spec/limits/index.ts';
 import { formatUnit } from '../../../../spec/units/index.ts';
 import { inert, type TableFor } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
@@ -24,8 +25,6 @@ const LEASE = {
 
 const KIND = 'Lease';
 const OF_COMPONENTS = /^(kube-controller-manager|kube-scheduler|(kube-)?apiserver-[a-z\d]{26})$/;
-/** The defaults of controller-runtime, in seconds. Other durations keep their proportions. */
-const USUAL = { leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 } as const;
 const DURATION_S = { min: 2, max: 86_400 } as const;
 /** Time that a dump may take to list all Leases. */
 const LISTING_S = 600;
@@ -64,7 +63,7 @@ export class LeaseCollector {
     } else if (!spec?.holderIdentity) {
       this.#tally.skip(reading, 'nobody holds it');
     } else {
-      const given = spec.leaseDurationSeconds ?? USUAL.leaseDuration;
+      const given = spec.leaseDurationSeconds ?? ELECTION_DEFAULTS.leaseDuration;
       const seconds = Math.min(DURATION_S.max, Math.max(DURATION_S.min, given));
       if (seconds !== given) reading.ignore(spec, 'leaseDurationSeconds');
       this.#held.push({ name, namespace, seconds, renewedS });
@@ -86,8 +85,8 @@ export class LeaseCollector {
 }
 
 function operatorOf({ name, namespace, seconds }: HeldLease): JsonMap {
-  const times = Object.entries(USUAL).map(([field, usual]) => {
-    const ms = Math.round((1000 * usual * seconds) / USUAL.leaseDuration);
+  const times = Object.entries(ELECTION_DEFAULTS).map(([field, usual]) => {
+    const ms = Math.round((1000 * usual * seconds) / ELECTION_DEFAULTS.leaseDuration);
     return [field, formatUnit('duration', ms * 1e6)];
   });
   return compact({
@@ -99,7 +98,7 @@ function operatorOf({ name, namespace, seconds }: HeldLease): JsonMap {
 }
 
 function renewerOf(leases: readonly HeldLease[]): JsonMap {
-  const renewals = USUAL.leaseDuration / USUAL.retryPeriod;
+  const renewals = ELECTION_DEFAULTS.leaseDuration / ELECTION_DEFAULTS.retryPeriod;
   const mean = leases.reduce((sum, { seconds }) => sum + renewals / seconds, 0) / leases.length;
   return {
     name: 'other-operators',

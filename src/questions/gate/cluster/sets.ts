@@ -1,7 +1,7 @@
 /** Reads and compares the object sets of scenarios that are given as data. */
 
 import { at, type JsonMap, listOf, numberOf, textOf, textsOf } from '../../../import/text/json.ts';
-import { WITH_PODS } from '../../../scenario/kubernetes/kind-fields.ts';
+import { WITH_PODS } from '../../../scenario/fields/kind-groups.ts';
 import { milliOf, parseQuantity } from '../../../scenario/syntax/quantity.ts';
 import { itemsAt, setKey } from './merge.ts';
 

@@ -9,7 +9,7 @@ import {
   mapOf,
   textOf,
 } from '../../../import/text/json.ts';
-import { WITH_PODS } from '../../../scenario/kubernetes/kind-fields.ts';
+import { WITH_PODS } from '../../../scenario/fields/kind-groups.ts';
 import { nodesOf } from '../cluster/cluster.ts';
 import { itemsAt, setKey, withKubernetes } from '../cluster/merge.ts';
 import { operatorFinder, queuesIn } from '../cluster/operators.ts';

@@ -3,7 +3,7 @@
 import { hashText } from '../../../../engine/core/index.ts';
 import { kindsWith } from '../../../../spec/objects/index.ts';
 import { type ParseFailure, readObjects } from '../../../import/dump/documents.ts';
-import { RENDER_HINT } from '../../../import/formats/detect.ts';
+import { RENDER_HINT } from '../../../import/formats/input-kinds.ts';
 import { groupOf, isBuiltInGroup, kindOf, NAMESPACED } from '../../../import/reader/kinds.ts';
 import { type Diagnostic, Diagnostics, type Place } from '../../../import/text/diagnostics.ts';
 import { at, type Json, keyOf, listOf, textOf } from '../../../import/text/json.ts';
