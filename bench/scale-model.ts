@@ -4,9 +4,9 @@ import { stringify } from 'csv-stringify/sync';
 import { localStudy, type Study } from '../src/assess/study.ts';
 import { markdownTable } from '../src/output/render/markdown-table.ts';
 import { readScenario } from '../src/questions/library.ts';
-import type { SizeRow } from '../src/questions/plan/capacity/result.ts';
 import { isDecline } from '../src/questions/plan/demand/declines.ts';
-import { estimateSize, findSize } from '../src/questions/plan/size/evidence.ts';
+import { estimateSize, findSize } from '../src/questions/plan/size/ask.ts';
+import type { SizeRow } from '../src/questions/plan/size/result.ts';
 import { declineText } from '../src/questions/plan/text/declined.ts';
 import { generatedCluster } from './cluster-generator.ts';
 
@@ -40,8 +40,7 @@ export async function estimateAndRun(
   const options = { study, headroom: 0.3, seedsMax: 1, failover: 'estimate' } as const;
   const estimate = await estimateSize(read, options);
   if (isDecline(estimate)) return declineText(estimate);
-  const { rows } = await findSize(read, options);
-  return { estimate: useOf(estimate), full: useOf(rows[rows.length - 1]) };
+  return { estimate: useOf(estimate), full: useOf(await findSize(read, options)) };
 }
 
 /** The error that nine in ten stay within, rounded up to a whole percent. */

@@ -6,7 +6,7 @@ import type { ReadScenario, Study } from '../src/assess/study.ts';
 import { profilesByName } from '../src/import/profiles/named.ts';
 import { readScenario } from '../src/questions/library.ts';
 import { isDecline } from '../src/questions/plan/demand/declines.ts';
-import { estimateSize } from '../src/questions/plan/size/evidence.ts';
+import { estimateSize } from '../src/questions/plan/size/ask.ts';
 import { sizingAnswer } from '../src/questions/plan/size/page-answer.ts';
 import { profileSettings } from '../src/questions/plan/size/profiles.ts';
 import { grownTo } from '../src/questions/plan/size/question.ts';

@@ -1,6 +1,10 @@
 /** The laws on plans: no other command refutes one, and more need never gets a smaller one. */
+
 import { findCapacity, sizeControlPlane } from '../../src/index.ts';
-import type { CapacityAnswer, SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
+import type { FoundCapacity } from '../../src/questions/plan/capacity/result.ts';
+import { runsOf } from '../../src/questions/plan/capacity/result.ts';
+import type { SizeResult } from '../../src/questions/plan/size/result.ts';
+import { rowsOf } from '../../src/questions/plan/size/table.ts';
 import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { type Asked, hasText, jsonOf } from './commands.ts';
@@ -31,11 +35,13 @@ function drillCases(plan: Asked, review: Asked): LawCase[] {
 async function capacityFormatCases(
   user: User,
   range: FieldRange,
-  row: CapacityAnswer['row'],
+  row: FoundCapacity['row'],
   study: Runs,
 ): Promise<LawCase[]> {
   const options = { vary: `${range.path}=${range.low}..${range.high}`, uncertainty: 0, study };
-  const [own] = await findCapacity(JSON.stringify(user.question.scenario), options);
+  const {
+    answers: [own],
+  } = await findCapacity(JSON.stringify(user.question.scenario), options);
   return [
     sameInLibrary('findCapacity', own.row, row),
     ...(await sameInFormats((...flags) => user.capacity(range, ...flags), ['markdown'])),
@@ -45,8 +51,9 @@ async function capacityFormatCases(
 export async function limitCases(user: User, range: FieldRange, study: Runs): Promise<LawCase[]> {
   const { path, low, high } = range;
   const asked = await user.capacity(range);
-  const [answer] = jsonOf<{ answers: CapacityAnswer[] }>(asked).answers;
-  const { row, descending, recommended = '', assumes = [] } = answer;
+  const [answer] = jsonOf<{ answers: FoundCapacity[] }>(asked).answers;
+  const { row, descending, recommended } = answer;
+  const { assumes = [] } = runsOf(answer);
   const { passesFrom = descending ? high : low } = answer;
   const cases = user.skipsDrills ? [] : await capacityFormatCases(user, range, row, study);
   if (recommended !== '' && read(user.at(path, recommended).question.scenario) === null)
@@ -69,8 +76,8 @@ export async function limitCases(user: User, range: FieldRange, study: Runs): Pr
 }
 
 /** What a user sets who has bought what the plan orders. */
-function orderedSettings({ size, plan, cluster }: SizeAnswer): string[] {
-  const { iops, bytesPerSecond } = plan!.disk!;
+function orderedSettings({ size, plan, cluster }: SizeResult): string[] {
+  const { iops, bytesPerSecond } = plan.disk;
   const limits = `iops: ${iops}/s, bandwidth: ${Math.ceil(bytesPerSecond)}B/s`;
   const hosts = [`replicas=${size.hosts}`, `cores=${size.cores}`, `memory=${size.memoryGiB}GiB`];
   return [
@@ -78,18 +85,18 @@ function orderedSettings({ size, plan, cluster }: SizeAnswer): string[] {
     'etcd.overrides={}',
     `etcd.disk={ fsync: ${size.disk}, assumedStalls: false, ${limits} }`,
     ...(cluster ? hosts.map((one) => `kubernetes.controlPlane.${one}`) : []),
-    ...(plan!.settings ?? []).flatMap(({ set }) => set),
+    ...plan.settings.flatMap(({ set }) => set),
   ];
 }
 
 export async function sizeCases({ question, commands }: User, study: Runs): Promise<LawCase[]> {
   const user = new User({ ...question, scenario: withoutFaults(question.scenario) }, commands);
   const asked = await user.size();
-  const answer = jsonOf<SizeAnswer>(asked);
+  const answer = jsonOf<SizeResult>(asked);
   const cases = await sameInFormats((...flags) => user.size(...flags), ['markdown']);
   if (question.bundled === undefined) {
     const own = await sizeControlPlane(JSON.stringify(user.question.scenario), { study });
-    cases.push(sameInLibrary('sizeControlPlane', own.rows, answer.rows));
+    cases.push(sameInLibrary('sizeControlPlane', rowsOf(own), rowsOf(answer)));
   }
   if (asked.code !== 0) return cases;
   const ordered = setFlags(orderedSettings(answer));
@@ -102,8 +109,8 @@ export async function sizeCases({ question, commands }: User, study: Runs): Prom
 }
 
 /** What a plan orders. */
-function amountsOf({ size, plan }: SizeAnswer): Record<string, number> {
-  const { iops = 0, bytesPerSecond = 0, sizeGiB = 0 } = plan?.disk ?? {};
+function amountsOf({ size, plan }: SizeResult): Record<string, number> {
+  const { iops, bytesPerSecond, sizeGiB } = plan.disk;
   const [cores, memoryGiB] = [size.hosts * size.cores, size.hosts * size.memoryGiB];
   return { cores, memoryGiB, iops, bytesPerSecond, sizeGiB };
 }
@@ -113,7 +120,7 @@ export async function needCases(
   { path, low, high }: FieldRange,
   runs: Runs,
 ): Promise<LawCase[]> {
-  const sizeAt = (text: string): Promise<SizeAnswer> => {
+  const sizeAt = (text: string): Promise<SizeResult> => {
     const options = { seedsMax: 1, estimate: true, study: runs };
     return sizeControlPlane(JSON.stringify(withValue(value, path, text)), options);
   };

@@ -19,12 +19,12 @@ import { STUDY_DEFAULTS } from '../study/defaults.ts';
 import { readGates } from '../study/gates.ts';
 import { advisedCase, explainFirstRun, remedyTrialOf } from '../study/remedy.ts';
 import { runCase } from '../study/run-case.ts';
-import { releasedCapacity } from './plan/capacity/estimated.ts';
+import { askCapacity } from './plan/capacity/ask.ts';
 import { type CapacityQuery, capacityQuestions, growthRange } from './plan/capacity/question.ts';
-import type { CapacityAnswer, SizeAnswer } from './plan/capacity/result.ts';
-import { studyCapacity } from './plan/capacity/study.ts';
+import type { CapacityResult } from './plan/capacity/result.ts';
 import type { PlannerOptions } from './plan/confirm.ts';
-import { findSize } from './plan/size/evidence.ts';
+import { findSize } from './plan/size/ask.ts';
+import type { SizeResult } from './plan/size/result.ts';
 import { type Reviewed, review } from './review/ask.ts';
 
 /** The options of every question. */
@@ -104,11 +104,11 @@ function planOptions<T extends LimitOptions>(options: T): Omit<T, 'headroom'> & 
   };
 }
 
-/** `wavetank capacity`: the limit of a parameter. One answer per value of `varyAlso`. */
+/** `wavetank capacity`: the limit of a parameter, in `answers` for each value of `varyAlso`. */
 export async function findCapacity(
   text: string,
   options: LimitOptions & Partial<CapacityQuery> & { readonly tier?: string } = {},
-): Promise<CapacityAnswer[]> {
+): Promise<CapacityResult> {
   const query: CapacityQuery = {
     ...options,
     vary: options.vary ?? growthRange((set) => readScenario(text, options, set)),
@@ -116,19 +116,15 @@ export async function findCapacity(
     uncertainty: options.uncertainty ?? STUDY_DEFAULTS.uncertainty,
     samplesAlways: options.uncertainty !== undefined,
   };
-  const search = planOptions(options);
-  const answers: CapacityAnswer[] = [];
-  for (const question of capacityQuestions(query, (set) => readScenario(text, options, set))) {
-    answers.push(releasedCapacity(question, await studyCapacity(question, search)));
-  }
-  return answers;
+  const questions = capacityQuestions(query, (set) => readScenario(text, options, set));
+  return askCapacity(questions, planOptions(options));
 }
 
 /** `wavetank size`: the smallest hosts that pass with one host down. */
 export async function sizeControlPlane(
   text: string,
   options: LimitOptions & { readonly hosts?: number } = {},
-): Promise<SizeAnswer> {
+): Promise<SizeResult> {
   return findSize((set) => readScenario(text, options, set), planOptions(options));
 }
 

@@ -88,8 +88,8 @@ test('the limit of a disk gets drills only on request', async () => {
       '0',
     ];
     const argv = ['capacity', 'light', '--nodes', '2', '-s', 'hosts=1', ...search, ...more];
-    const { plan, drills = [] } = capacityOf(await call([...argv, ...out()]));
-    assert.ok(drills.length > 0);
+    const { plan } = capacityOf(await call([...argv, ...out()]));
+    assert.ok(plan!.drills.length > 0);
     return plan?.failovers?.length;
   };
   assert.equal(await drillsWith(), 0);

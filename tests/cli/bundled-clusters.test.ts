@@ -34,7 +34,10 @@ async function scenarioOf(...words: string[]): Promise<Scenario> {
 
 test('a bundled cluster has the hosts and the flags of the estimate', async () => {
   const flags = ['--nodes', '1000', '--profile', 'heavy', '--estimate', '--out', at('size')];
-  const { size, limits } = sizeOf(await call(['size', ...flags])).plan!;
+  const {
+    size,
+    plan: { limits },
+  } = sizeOf(await call(['size', ...flags]));
   const scenario = await scenarioOf('heavy', '--nodes', '1000');
   const [{ cores, memoryBytes }] = scenario.hosts;
   assert.deepEqual(

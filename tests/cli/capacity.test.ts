@@ -5,7 +5,7 @@ import type { Remedy } from '../../src/analyze/causes/cause.ts';
 import type { Headroom } from '../../src/analyze/verdicts/headroom.ts';
 import { durationNs } from '../../src/cli/options.ts';
 import { limitingCause } from '../../src/questions/plan/capacity/bottleneck.ts';
-import type { CapacityFindings } from '../../src/questions/plan/capacity/text/details.ts';
+import type { CapacityResult } from '../../src/questions/plan/capacity/result.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { assertNames } from '../support/names.ts';
 import { above, assertShape, between, including } from '../support/shape.ts';
@@ -13,7 +13,7 @@ import { wordingOf } from '../support/wording.ts';
 import { answerText, detailText, sectionText, tableText } from './answer-text.ts';
 import { EXPERIMENT, GOOD, withThreshold } from './scenarios.ts';
 import { call, type Printed, temporaryFolder } from './support.ts';
-import { assertRefused, capacityOf, jsonOf } from './typed-answers.ts';
+import { assertRefused, jsonOf, searchedOf } from './typed-answers.ts';
 
 const test = twoLevelSuite('cli: capacity', {
   fullOnly: ['requested pods are not created', 'in -100s..0s', 'the plain bisection'],
@@ -36,8 +36,8 @@ function capacity(from: string, vary: string, ...more: string[]): Promise<Printe
 
 /** The typed answer. Its screen and the details of its limit go to the snapshot. */
 function answerOf(printed: Printed) {
-  record(answerText(printed), sectionText(printed, 'Detail'));
-  return capacityOf(printed);
+  record(answerText(printed), detailText(printed, 'Assumed'), sectionText(printed, 'Detail'));
+  return searchedOf(printed);
 }
 
 const ms = (value = '') => durationNs(value) / 1e6;
@@ -63,10 +63,10 @@ test('finds the slowest fsync that meets a p50 limit, with an interval and headr
   assertShape(answer, {
     row: { path: 'etcd.disk.fsync.constant', samples: 2 },
     descending: false,
-    ends: [{ limit: 0.01 }],
+    failing: { thresholds: [{ limit: 0.01 }] },
     headroom: including<Headroom>({ kind: 'disk', used: between(0.1, 1) }),
   });
-  assert.equal(limitingCause(answer)?.kind, 'fsync');
+  assert.equal(limitingCause(answer.failing)?.kind, 'fsync');
   assert.equal(csv().length, 2);
 });
 
@@ -99,9 +99,9 @@ for (const [range, sign] of [
     assertShape(answer, {
       isClockError: true,
       recommended: `${Math.trunc(Number.parseFloat(answer.row.good))}s`,
-      ends: [{ metric: 'apiserver_request_total{code="401"}' }],
+      failing: { thresholds: [{ metric: 'apiserver_request_total{code="401"}' }] },
     });
-    record(assertNames(answer.warnings?.[0], 'docs/models/clocks.md'));
+    record(assertNames(answer.notes[0].text, 'docs/models/clocks.md'));
     assert.match(csv()[1], /,cluster \(clock\),/);
   });
 }
@@ -121,7 +121,7 @@ test('--vary-also gives one result per value and a chart of the limits', async (
   const [picture, page] = ['frontier.svg', 'report.html'].map((name) =>
     readFileSync(join(folder, 'out', name), 'utf8'),
   );
-  assertShape(jsonOf<CapacityFindings>(printed).answers[2], {
+  assertShape(jsonOf<CapacityResult>(printed).answers[2], {
     verdict: 'bad',
     row: { also: 'network.peerRtt=30ms', bad: (value) => ms(value) === 0.5 },
   });
@@ -150,10 +150,10 @@ test('an RTT search does not report an always-busy disk as the bottleneck', asyn
   assert.equal(printed.code, 0, printed.err);
   const answer = answerOf(printed);
   assertShape(answer, {
-    fullestIsConstant: true,
+    passing: { fullestIsConstant: true },
     row: { bottleneck: 'network (peer-latency)', next: 'etcd/2/disk (disk)' },
   });
-  assert.equal(limitingCause(answer)?.kind, 'peer-latency');
+  assert.equal(limitingCause(answer.failing)?.kind, 'peer-latency');
 });
 
 test('exits with 99 if no value passes', async () => {
@@ -167,7 +167,7 @@ test('exits with 99 if no value passes', async () => {
     undecided: 0,
     samplesWithout: 1,
   });
-  assert.equal(limitingCause(answer)?.kind, 'peer-latency');
+  assert.equal(limitingCause(answer.failing)?.kind, 'peer-latency');
 });
 
 let churnSearch: Promise<Printed> | undefined;
@@ -200,8 +200,8 @@ test('a value fails if requested pods are not created, even if the others start 
   const printed = await searchChurn();
   assert.equal(printed.code, 0, printed.err);
   const answer = answerOf(printed);
-  assertShape(answer.missingPods, above(0));
-  assert.equal(limitingCause(answer)?.kind, 'etcd-quota');
+  assertShape(answer.failing?.missingPods, above(0));
+  assert.equal(limitingCause(answer.failing)?.kind, 'etcd-quota');
   assertShape(answer.bottlenecks?.slice(0, 2), [
     { kind: 'etcd size' },
     { kind: 'qps', name: 'kube-controller-manager' },
@@ -210,10 +210,10 @@ test('a value fails if requested pods are not created, even if the others start 
 
 test('--details gives the remedy of the table first, and then the other full settings', async () => {
   const printed = await searchChurn();
-  const answer = capacityOf(printed);
+  const answer = searchedOf(printed);
   const flagsOf = (remedy?: Remedy | null) =>
     remedy?.real?.map(({ name, value }) => `--${name}=${value}`) ?? [];
-  const cure = flagsOf(limitingCause(answer)?.remedy);
+  const cure = flagsOf(limitingCause(answer.failing)?.remedy);
   const others = answer.limits?.flatMap(({ remedy }) => flagsOf(remedy)) ?? [];
   assert.ok(others.length > 0 && !others.includes(cure[0]), 'the limits must lack the remedy');
   assertNames(tableText(printed).at(-1), cure[0]);
@@ -238,7 +238,7 @@ test('too few samples for a percentile lengthen the run and do not fail it', asy
   assert.equal(printed.code, 0, printed.out);
   assertShape(answerOf(printed), {
     row: { good: '2ms', bad: '' },
-    evidence: { seeds: 1, seconds: 4.1 },
+    passing: { seeds: 1, seconds: 4.1 },
   });
 });
 
@@ -293,8 +293,8 @@ kubernetes:
     '--out',
     out,
   ]);
-  const { margins, oomKilled } = capacityOf(printed);
-  assertShape([margins.length, oomKilled], [above(0), 'kube-apiserver/0']);
+  const { passing, failing } = searchedOf(printed);
+  assertShape([passing?.thresholds.length, failing?.oomKilled], [above(0), 'kube-apiserver/0']);
   // Two more runs make the estimate, and one confirms the low end of the range.
   assert.ok(readdirSync(join(out, 'runs')).length <= 3 + 2 + 1);
 });

@@ -1,4 +1,5 @@
 /** Tests that a compaction and the worst leader decide in every command. */
+
 import * as assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { Commands, jsonOf } from '../../scripts/questions/commands.ts';
@@ -7,8 +8,9 @@ import { summaryOf } from '../../scripts/questions/silence-law.ts';
 import { User } from '../../scripts/questions/user.ts';
 import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
 import { readScenario } from '../../src/questions/library.ts';
-import type { CapacityAnswer, SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
+import type { SearchedCapacity } from '../../src/questions/plan/capacity/result.ts';
 import { bundledCluster } from '../../src/questions/plan/size/bundled-cluster.ts';
+import type { SizeResult } from '../../src/questions/plan/size/result.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { assertShape, including } from '../support/shape.ts';
 
@@ -88,13 +90,13 @@ test('the gate fails a change that is worse only under another leader', async ()
 test('the limit of one member is that under which it can lead, to the precision of the model', async () => {
   const range = { path: MEMBER, low: '1ms', high: '100ms' };
   const answerOf = async (...flags: string[]) =>
-    jsonOf<{ answers: CapacityAnswer[] }>(await userAt(MEMBER, '1ms').capacity(range, ...flags))
+    jsonOf<{ answers: SearchedCapacity[] }>(await userAt(MEMBER, '1ms').capacity(range, ...flags))
       .answers[0];
-  const { row, assumes, evidence } = await answerOf();
+  const { row, assumes, values } = await answerOf();
   // A put waits for at least one fsync of the leader, and the threshold is 30 ms.
   assert.ok(Number.parseFloat(row.bad) < 30);
   assert.ok(assumes!.includes('etcd.firstLeader=etcd/2'));
-  assert.ok(evidence!.values < (await answerOf('--tolerance', '5')).evidence!.values);
+  assert.ok(values < (await answerOf('--tolerance', '5')).values);
 });
 
 test('a bundled cluster compacts after any warm-up, and keeps its limits with any latency', async () => {
@@ -128,7 +130,7 @@ test('even an estimate names the zone that holds the quorum', async () => {
       `kubernetes.controlPlane.zones=${zones}`,
     );
   const split = await size('[a, b]');
-  assertShape(jsonOf<SizeAnswer>(split).drills, including({ kind: 'zone', stops: 'etcd' }));
+  assertShape(jsonOf<SizeResult>(split).drills, including({ kind: 'zone', stops: 'etcd' }));
   assertShape(split, { code: 0, tone: 'warn', paragraphs: including({ fact: 'drill-outage' }) });
 });
 
@@ -169,7 +171,7 @@ test('a load that fails only in compactions gets its limit in steady state too',
   };
   const user = new User({ scenario }, commands).at('thresholds.0.expect', 'p99 < 1s');
   const range = { path: 'workload.writers.rate', low: '20/s', high: '40/s' };
-  const [{ row, ladder }] = jsonOf<{ answers: CapacityAnswer[] }>(
+  const [{ row, ladder }] = jsonOf<{ answers: SearchedCapacity[] }>(
     await user.capacity(range),
   ).answers;
   assert.equal(row.good, '');

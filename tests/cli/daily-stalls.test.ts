@@ -1,4 +1,5 @@
 /** Elections per day, from a user's file to each command's answer. */
+
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +14,14 @@ import { assertNames } from '../support/names.ts';
 import { scenarioOf } from '../support/reports.ts';
 import { assertShape } from '../support/shape.ts';
 import { call, temporaryFolder } from './support.ts';
-import { capacityOf, comparisonOf, diagnosisOf, jsonOf, notesOf } from './typed-answers.ts';
+import {
+  capacityOf,
+  comparisonOf,
+  diagnosisOf,
+  jsonOf,
+  notesOf,
+  prominentTexts,
+} from './typed-answers.ts';
 
 const test = suite('cli: elections per day');
 const FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
@@ -142,7 +150,7 @@ test('a plan reports the figure', async () => {
   const slo = ACCEPTED.replace('[', `[${latency}, `);
   const set = ['-s', `disk=${file('week.txt')}`, '-s', slo, '--uncertainty', '0'];
   const printed = await call(['capacity', file('own.yaml'), ...set, '--vary', 'rtt=1ms..90ms']);
-  assertNames(capacityOf(printed).warnings!.join(' '), 10, 'elections');
+  assertNames(prominentTexts(capacityOf(printed)).join(' '), 10, 'elections');
 });
 
 test('an import keeps the tail of each member, and so does the printed scenario', async () => {

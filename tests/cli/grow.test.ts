@@ -6,7 +6,7 @@ import { above, assertShape, between, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText, verdictText } from './answer-text.ts';
 import { call, temporaryFolder } from './support.ts';
-import { assertRefused, capacityOf, comparisonOf, diagnosisOf, sizeOf } from './typed-answers.ts';
+import { assertRefused, comparisonOf, diagnosisOf, searchedOf, sizeOf } from './typed-answers.ts';
 
 const test = suite('cli: --grow');
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
@@ -51,8 +51,8 @@ test('size plans for the high forecast, with equal results for --grow and --node
   const { memory } = found.causes!.find(({ component }) => component === 'kube-apiserver')!;
   assertShape(memory.causes[0], { name: 'unexplained', amount: above(0.9 * memory.total) });
   assert.deepEqual(
-    { ...sizeOf(await wavetank('size', '--nodes', '8')), command: found.command },
-    found,
+    { ...sizeOf(await wavetank('size', '--nodes', '8')), command: '' },
+    { ...found, command: '' },
   );
   record(answerText(printed));
 });
@@ -72,7 +72,7 @@ test('size simulates the recommended disk instead of the imported one', async ()
   assert.equal(printed.code, 0, printed.err);
   assertShape(sizeOf(printed), {
     missed: [],
-    cautions: including((text: string) => text.includes('`walDisk`')),
+    notes: including({ text: (text: string) => text.includes('`walDisk`') }),
   });
 });
 
@@ -88,14 +88,14 @@ test('capacity grows the cluster by default, and its report counts all runs', as
     '--details',
   );
   assert.equal(printed.code, 0, printed.err);
-  const { cluster, oomKilled, bottlenecks, cautions } = capacityOf(printed);
+  const { cluster, failing, bottlenecks, notes } = searchedOf(printed);
   // Each node adds 0.5 GiB to a base of about 0.5 GiB.
   assertShape(cluster, { grow: between(7, 8), nodes: between(14, 15) });
-  assert.equal(oomKilled, 'kube-apiserver/0');
+  assert.equal(failing?.oomKilled, 'kube-apiserver/0');
   // The search starts at the estimate, so memory is almost full at every value that it tries.
   assertShape(bottlenecks?.[0], { kind: 'memory', name: 'control-plane/0' });
   // The plan is for a smaller cluster than the limit, so the caution names the size that it means.
-  assert.match(cautions!.join(), /\b7\.\dx/);
+  assert.match(notes.map(({ text }) => text).join(), /\b7\.\dx/);
   const [header] = readFileSync(join(folder, 'capacity', 'report.html'), 'utf8').split('</header>');
   record(verdictText(printed), header.match(/[^<>]*\d runs[^<>]*/)?.[0]);
 });

@@ -1,12 +1,13 @@
 /** Tests the chart of use against growth in the files and reports of `size` and `capacity`. */
+
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import type { SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
 import type { GrowthCurve } from '../../src/questions/plan/limits/growth.ts';
 import { growthPictures } from '../../src/questions/plan/pictures/growth.ts';
 import { growthLines } from '../../src/questions/plan/pictures/growth-lines.ts';
+import type { SizeResult } from '../../src/questions/plan/size/result.ts';
 import { call, temporaryFolder } from './support.ts';
 
 const test = suite('cli: growth chart');
@@ -52,7 +53,7 @@ for (const [provider, nodes, names, ceiling] of [
   test(`with --provider ${provider}, the first curve meets 100 % at the marked limit`, async () => {
     const flags = ['--nodes', `${nodes}`, '--provider', provider, '--estimate', '--output', 'json'];
     const { out } = await call(['size', ...flags, '--jobs', '1', '--out', join(folder, provider)]);
-    const answer: SizeAnswer = JSON.parse(out);
+    const answer: SizeResult = JSON.parse(out);
     const chart = growthLines(answer.growth!, answer);
     assert.match(chart.lines.map(({ name }) => name).join(), names);
     assert.match(chart.ceiling!, ceiling);
@@ -73,9 +74,9 @@ const POINTS = [0, 100].map((nodes) => ({
   peakCpu: nodes / 100,
   peakMemory: 0.5,
 }));
-const STORED: GrowthCurve = { points: POINTS, marks: [{ label: 'limit', nodes: 50 }] };
 const WITH_LIMITS: GrowthCurve = {
-  ...STORED,
+  points: POINTS,
+  marks: [{ label: 'limit', nodes: 50 }],
   limits: [
     { kind: 'cpu', name: 'control-plane/0', shares: [0, 2] },
     { kind: 'memory', name: 'control-plane/0', shares: [0.75, 0.75] },
@@ -85,10 +86,10 @@ const WITH_LIMITS: GrowthCurve = {
 };
 
 test('other limits appear only if they come near, and settings only for capacity', () => {
-  const namesOf = (row?: { also: string }): string[] =>
-    growthLines(WITH_LIMITS, { row }).lines.map(({ name }) => name);
+  const namesOf = (also?: string): string[] =>
+    growthLines(WITH_LIMITS, { also }).lines.map(({ name }) => name);
   assert.deepEqual(namesOf(), ['CPU', 'memory']);
-  assert.deepEqual(namesOf({ also: '' }), ['CPU', 'memory', 'etcd --quota-backend-bytes']);
+  assert.deepEqual(namesOf(''), ['CPU', 'memory', 'etcd --quota-backend-bytes']);
 });
 
 test('the text form has the values, and a curve ends at the top of the chart', () => {
@@ -107,19 +108,17 @@ test('the text form has the values, and a curve ends at the top of the chart', (
   assert.equal(table.rows[1][1], '200 %');
 });
 
-test('a stored curve without limits is drawn, and each answer has its own chart', () => {
+test('each answer with a curve has its own chart', () => {
   const pictures = growthPictures([
     {},
-    { growth: STORED },
-    { growth: STORED, row: { also: 'a=2' } },
+    { growth: WITH_LIMITS },
+    { growth: WITH_LIMITS, also: 'a=2' },
   ]);
   assert.deepEqual(
     pictures.map(({ id }) => id),
     ['growth', 'growth-2'],
   );
   assert.match(pictures[1].title, /with a=2$/);
-  assert.match(pictures[0].plot[0], /without the margin$/);
-  assert.match(pictures[0].plot[2], /^CPU +0 % +100 %$/);
 });
 
 test.run();

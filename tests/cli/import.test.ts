@@ -6,7 +6,14 @@ import { above, assertShape, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
-import { assertRefused, pointOf, replayOf, sizeOf, warningsOf } from './typed-answers.ts';
+import {
+  assertRefused,
+  pointOf,
+  prominentTexts,
+  replayOf,
+  sizeOf,
+  warningsOf,
+} from './typed-answers.ts';
 
 const test = suite('cli: import and replay');
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
@@ -52,7 +59,7 @@ test('size keeps the single host of a dump, and repeats its gap', async () => {
       ({ code }) => code === 'import-gap',
     )!;
     assertShape(
-      sizeOf(sized).warnings,
+      prominentTexts(sizeOf(sized)),
       including((text) => text.includes(gap.message)),
     );
   } finally {

@@ -1,4 +1,5 @@
 /** Tests that the screen, the files and the other formats of a command give the same answer. */
+
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +11,7 @@ import { above, assertShape, including, lacking } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { openingText } from './answer-text.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
-import { capacityOf, notesOf, reviewOf } from './typed-answers.ts';
+import { notesOf, reviewOf, searchedOf } from './typed-answers.ts';
 
 const test = suite('cli: one answer');
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
@@ -32,7 +33,8 @@ test('capacity names one cause on the screen, in JSON and in CSV, at the value t
   const vary = ['--vary', 'network.peerRtt=5ms..100ms', '--uncertainty', '0'];
   const argv = ['capacity', FAR, ...vary, '--out', at('capacity')];
   const printed = await call(argv);
-  const { row, diagnosis } = capacityOf(printed);
+  const { row, failing } = searchedOf(printed);
+  const diagnosis = failing?.diagnosis;
   assert.equal(diagnosis?.causes[0].kind, 'peer-latency');
   assert.ok(
     flat(printed.out).includes(causeText({ causes: diagnosis.causes.slice(0, 1) })),

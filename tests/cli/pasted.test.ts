@@ -83,7 +83,7 @@ test('trouble leads an import, and a run of its scenario repeats it', async () =
     assertShape(notesOf(run)[0], { code: 'real-trouble' });
     assert.ok(notesOf(run)[0].clause);
     const parsed = parseScenario(readFileSync(scenario, 'utf8'), { file: scenario }).scenario!;
-    assertNames(notesOn(parsed, ['other']).warnings[0], 'NOSPACE');
+    assertNames(notesOn(parsed, ['other'])[0].text, 'NOSPACE');
   });
 });
 

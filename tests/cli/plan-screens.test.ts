@@ -104,18 +104,18 @@ test('a cluster beyond the largest offer gets the limit, and one verdict', async
   for (const [flags, cause] of [
     [
       '--nodes 20000',
-      { size: { cores: 192 }, plan: { fits: false, needed: { cores: above(0.7 * 192) } } },
+      { size: { cores: 192 }, plan: { fit: 'exceeds', needed: { cores: above(0.7 * 192) } } },
     ],
-    ['--nodes 100000 --profile heavy', { size: { cores: 192 }, plan: { fits: false } }],
+    ['--nodes 100000 --profile heavy', { size: { cores: 192 }, plan: { fit: 'exceeds' } }],
     [
       '--nodes 20000 --provider gcp',
-      { plan: { fits: false, order: { instance: 'c4-highmem-192' } } },
+      { plan: { fit: 'exceeds', order: { instance: 'c4-highmem-192' } } },
     ],
     [
       '--nodes 5000 --provider gke',
       {
         managed: {
-          fits: false,
+          fit: 'exceeds',
           limits: including<ManagedLimit>({
             name: 'database size',
             value: 6e9,
@@ -162,7 +162,7 @@ const limitNamed = (limits: PlanLimit[], name: string) => limits.find((one) => o
 test('the Free tier of AKS is chosen only below 10 nodes', async () => {
   assert.equal((await planned('--nodes 9 --provider aks')).managed?.tier, 'Free');
   assert.equal((await sized('--nodes 10 --provider aks')).managed.tier, 'Standard');
-  assert.equal((await searched('--provider aks --tier free')).managed?.tier, 'Free');
+  assert.equal((await searched('--provider aks --tier free')).plan?.managed?.tier, 'Free');
 });
 
 test('AKS Hyperscale limits each of six partitions, and not the whole database', async () => {
@@ -175,7 +175,7 @@ test('AKS Hyperscale limits each of six partitions, and not the whole database',
   const { value } = limitNamed(managed.limits, 'largest etcd partition');
   assert.ok(limitNamed(plan.limits, 'backend quota').demand > value);
   assertShape(
-    (await searched('--provider aks')).steps,
+    (await searched('--provider aks')).plan?.scaled?.steps,
     including({ limit: { name: 'database size', value: 8e9, liftedBy: 'Hyperscale H2' } }),
   );
 });
@@ -325,13 +325,15 @@ test('the smaller margin of nodes with few pods is called an assumption', async 
 });
 
 test('capacity prints one cluster size, and then what happens beyond it', async () => {
-  const { code, hosts, recommendedCluster, steps } = await searched('--uncertainty 2');
+  const { code, plan } = await searched('--uncertainty 2');
+  const { hosts, cluster, scaled } = plan!;
+  const { steps } = scaled!;
   assert.equal(code, 0);
   assertShape(hosts, { hosts: 3, cores: 4, memoryGiB: 16 });
   assertShape(
     steps,
     including(
-      { effect: 'margin', nodes: recommendedCluster!.nodes, limit: { kind: 'memory' } },
+      { effect: 'margin', nodes: cluster!.nodes, limit: { kind: 'memory' } },
       { effect: 'slows', limit: { kind: 'qps', remedy: { to: 50 } } },
       { effect: 'full', limit: { kind: 'memory' } },
     ),
@@ -350,7 +352,7 @@ test('a rate limit has one utilization, which can be above 100 %', async () => {
 });
 
 test("capacity lists a provider's limits in order, with the next tier or what to reduce", async () => {
-  const { steps = [] } = await searched('--provider gke');
+  const { steps } = (await searched('--provider gke')).plan!.scaled!;
   const [watches, database] = ['open watches', 'database size'].map(
     (name) => steps.findLast(({ limit }) => limit.name === name)!,
   );
@@ -358,10 +360,10 @@ test("capacity lists a provider's limits in order, with the next tier or what to
   assertShape(database, { limit: { value: 6e9 }, nodes: above(watches.nodes) });
   assert.ok(steps.indexOf(watches) < steps.indexOf(database));
   assertShape(
-    (await searched('--provider eks')).steps,
+    (await searched('--provider eks')).plan?.scaled?.steps,
     including({ limit: { name: 'database size', value: 8e9, liftedBy: 'XL' } }),
   );
-  assert.equal((await searched('--provider eks --tier xl')).managed?.tier, 'XL');
+  assert.equal((await searched('--provider eks --tier xl')).plan?.managed?.tier, 'XL');
   record(assertRefused(await capacity('--provider eks --tier S'), 2, 'WT8041'));
   record(assertRefused(await capacity('--tier XL'), 2, 'WT8041'));
 });

@@ -68,7 +68,7 @@ thresholds: [{ metric: wavetank_readyz_polls_total, expect: availability > 99% }
   assertShape(sizeOf(printed).size, { hosts: 3, cores: 2, memoryGiB: 4 });
   record(
     answerText(printed),
-    ...sizeOf(printed).cautions,
+    ...sizeOf(printed).notes.map(({ text }) => text),
     ...(replyOf(printed).answers?.[0].details?.().facts ?? []),
   );
 });

@@ -1,4 +1,5 @@
 /** The typed answer of a `call`, for tests whose subject is not the wording. */
+
 import * as assert from 'node:assert/strict';
 import type { Diagnosis, PointSummary } from '../../src/analyze/causes/diagnosis.ts';
 import type { Note } from '../../src/analyze/notes/note.ts';
@@ -9,8 +10,13 @@ import type { ComparisonFindings } from '../../src/output/compare/comparison-det
 import { type GateCheck, gateChecks } from '../../src/questions/gate/answer/checks.ts';
 import type { CheckReport } from '../../src/questions/gate/answer/ci.ts';
 import type { ProposalReport } from '../../src/questions/gate/answer/proposal-report.ts';
-import type { CapacityFindings } from '../../src/questions/plan/capacity/text/details.ts';
-import type { SizeFindings } from '../../src/questions/plan/size/text/details.ts';
+import type {
+  CapacityResult,
+  FoundCapacity,
+  SearchedCapacity,
+} from '../../src/questions/plan/capacity/result.ts';
+import type { PlanNote } from '../../src/questions/plan/cautions.ts';
+import type { SimulatedSize, SizeResult } from '../../src/questions/plan/size/result.ts';
 import type { ReplayOutcome } from '../../src/questions/replay/result.ts';
 import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import type { RunWarning } from '../../src/run/result.ts';
@@ -55,11 +61,21 @@ export const diagnosisOf = (printed: Printed): Diagnosis =>
   present(pointOf(printed).diagnosis, printed);
 export const notesOf = (printed: Printed): readonly Note[] =>
   present(summaryOf(printed).notes, printed);
-export const sizeOf = (printed: Printed): SizeFindings => jsonOf(printed);
+export const sizeOf = (printed: Printed): SizeResult => jsonOf(printed);
 export const reviewOf = (printed: Printed): ReviewFindings => jsonOf(printed);
 export const adviceOf = (printed: Printed): Advice => jsonOf(printed);
-export const capacityOf = (printed: Printed): CapacityFindings['answers'][number] =>
-  jsonOf<CapacityFindings>(printed).answers[0];
+export const capacityOf = (printed: Printed): FoundCapacity =>
+  jsonOf<CapacityResult>(printed).answers[0];
+
+export function searchedOf(printed: Printed): SearchedCapacity {
+  const found = capacityOf(printed);
+  return present(found.isEstimate ? undefined : found, printed);
+}
+
+export function simulatedSizeOf(printed: Printed): SimulatedSize {
+  const found = sizeOf(printed);
+  return present(found.isEstimate ? undefined : found, printed);
+}
 
 /** What `validate` warns of. */
 export const warningsOf = (printed: Printed): readonly RunWarning[] =>
@@ -84,3 +100,7 @@ export const replayOf = (printed: Printed): ReplayOutcome =>
 /** How the first line is marked: 'good' only for a pass without a reservation. */
 export const toneOf = (printed: Printed): Tone =>
   present(replyOf(printed).answers?.[0], printed).verdict.tone;
+
+/** The notes of a plan that are about its scenario. */
+export const prominentTexts = ({ notes }: { notes: readonly PlanNote[] }): string[] =>
+  notes.flatMap(({ text, isProminent }) => (isProminent ? text : []));

@@ -1,54 +1,73 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import type { Headroom } from '../../src/analyze/verdicts/headroom.ts';
 import { markdownText } from '../../src/output/render/markdown.ts';
 import { capacityAnswer } from '../../src/questions/plan/capacity/answer.ts';
-import type { CapacityAnswer } from '../../src/questions/plan/capacity/result.ts';
+import type { SearchedCapacity } from '../../src/questions/plan/capacity/result.ts';
 
 const test = suite('output: capacity');
 
-function reportOf(bottleneck: string, next: string, good = '', more = {}): string {
-  const answer: CapacityAnswer = {
-    row: {
-      path: 'etcd.members',
-      also: '',
-      good,
-      bad: '',
-      low: '',
-      high: '',
-      samples: 0,
-      bottleneck,
-      next,
-      decidedBy: '',
-    },
-    descending: false,
-    undecided: 0,
-    samplesWithout: 0,
-    ends: [],
-    missingPods: 0,
-    margins: [],
-    headroom: [],
-    decidedBy: null,
-    ...more,
-  };
-  const findings = { name: 'x', command: 'x', answers: [answer], constants: {}, plot: [] };
-  return markdownText(capacityAnswer(findings));
+const NOTHING_PASSES: SearchedCapacity = {
+  row: {
+    path: 'etcd.members',
+    also: '',
+    good: '',
+    bad: '',
+    low: '',
+    high: '',
+    samples: 0,
+    bottleneck: '',
+    next: '',
+    decidedBy: '',
+  },
+  verdict: 'undecided',
+  isEstimate: false,
+  recommended: '',
+  lowest: '1',
+  descending: false,
+  isClockError: false,
+  values: 1,
+  undecided: 0,
+  samplesWithout: 0,
+  decidedBy: null,
+  assumes: [],
+  open: [],
+  headroom: [],
+  bottlenecks: [],
+  limits: [],
+  forecast: [],
+  causes: [],
+  ladder: [],
+  conditions: [],
+  added: [],
+  notes: [],
+};
+
+function reportOf(bottlenecks: readonly Headroom[], good = ''): string {
+  const answers = [{ ...NOTHING_PASSES, row: { ...NOTHING_PASSES.row, good }, bottlenecks }];
+  const result = {
+    kind: 'wavetank/capacity/v1',
+    name: 'x',
+    verdict: 'undecided',
+    answers,
+  } as const;
+  return markdownText(capacityAnswer(result, {}));
 }
 
+const MEMORY = { kind: 'memory', name: 'first', used: 0.96, atMost: false } as const;
+const CPU = { kind: 'cpu', name: 'second', used: 1, atMost: false } as const;
+
 test('the capacity report names the bottleneck and the next resource only if known', () => {
-  const undecided = reportOf('', '');
+  const undecided = reportOf([]);
   assert.match(undecided, /inconclusive, no value is proven to pass/);
   assert.doesNotMatch(undecided, /Bottleneck/);
-  assert.match(reportOf('a (cpu)', ''), /Bottleneck: a \(cpu\)(?![\s\S]*Next)/);
-  assert.match(reportOf('a (cpu)', 'b (disk)'), /Bottleneck: a \(cpu\)[\s\S]*Next: b \(disk\)/);
+  assert.match(reportOf([MEMORY]), /Bottleneck: .*first(?![\s\S]*Next)/);
+  assert.match(reportOf([MEMORY, CPU]), /Bottleneck: .*first[\s\S]*Next: .*second/);
 });
 
 test('says that a busier resource fails no threshold only if some value passed', () => {
-  const bottlenecks = [
-    { kind: 'memory', name: 'a', used: 0.96, atMost: false },
-    { kind: 'cpu', name: 'b', used: 1, atMost: false },
-  ];
-  assert.match(reportOf('a', 'b', '3', { bottlenecks }), /Next: .*, but no threshold fails/);
-  assert.doesNotMatch(reportOf('a', 'b', '', { bottlenecks }), /no threshold fails/);
+  assert.match(reportOf([MEMORY, CPU], '3'), /Next: .*, but no threshold fails/);
+  assert.doesNotMatch(reportOf([MEMORY, CPU]), /no threshold fails/);
 });
 
 test.run();

@@ -2,12 +2,13 @@
  * `size` and `capacity` agree: on the hosts that `size` chooses for N nodes, `capacity` plans for
  * at least N, and `size` of that figure chooses the same hosts.
  */
+
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { localStudy, type Study } from '../../src/assess/study.ts';
 import { findCapacity, type LimitOptions, sizeControlPlane } from '../../src/index.ts';
-import type { SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
 import { PROFILES, profileSettings } from '../../src/questions/plan/size/profiles.ts';
+import type { SizeResult } from '../../src/questions/plan/size/result.ts';
 import { initTemplate } from '../../src/scenario/help/template.ts';
 import { IS_FULL, twoLevelSuite } from '../support/level.ts';
 
@@ -17,7 +18,7 @@ const NODES = 'kubernetes.nodeGroups.worker.count';
 const NO_RUNS: Study = { simulate: () => assert.fail('a built-in profile needs no run') };
 
 /** What a user who follows the answer sets. */
-function following({ size, plan }: SizeAnswer): string[] {
+function following({ size, plan }: SizeResult): string[] {
   return [
     `kubernetes.controlPlane.cores=${size.cores}`,
     `kubernetes.controlPlane.memory=${size.memoryGiB}GiB`,
@@ -44,7 +45,9 @@ test('on own hosts and cloud instances, for every profile and headroom', async (
       fc.pre(first.fit === 'fits' && first.size.hosts === 3);
       const set = [...profileSettings(20, profile), ...following(first)];
       const search = { ...options, set, vary: `${NODES}=1..20000`, uncertainty: 0 };
-      const [{ recommended }] = await findCapacity(TEMPLATE, search);
+      const {
+        answers: [{ recommended }],
+      } = await findCapacity(TEMPLATE, search);
       assert.ok(Number(recommended) >= nodes, `plans for ${recommended}`);
       assert.deepEqual((await sizeOf(Number(recommended))).size, first.size);
     }),
@@ -58,11 +61,13 @@ test('on the tiers of managed control planes', async () => {
       const options = { ...rest, study: NO_RUNS, estimate: true };
       const sizeOf = (count: number) =>
         sizeControlPlane(TEMPLATE, { ...options, set: profileSettings(count, profile) });
-      const { tier, fits, fit } = (await sizeOf(nodes)).managed!;
-      fc.pre(fits);
+      const { tier, fit } = (await sizeOf(nodes)).managed!;
+      fc.pre(fit !== 'exceeds');
       const set = profileSettings(20, profile);
       const search = { ...options, set, tier, vary: `${NODES}=${nodes}..20000` };
-      const [{ recommended, ...found }] = await findCapacity(TEMPLATE, search);
+      const {
+        answers: [{ recommended, ...found }],
+      } = await findCapacity(TEMPLATE, search);
       assert.deepEqual([found.fit, Number(recommended) >= nodes], [fit, fit === 'fits']);
       // AKS Free holds more nodes than `size` chooses it for.
       if (fit === 'tight' || tier === 'Free') return;
@@ -90,7 +95,9 @@ kubernetes:
     sizeControlPlane(text, { ...options, set: [`kubernetes.grow=${grow}`] });
   const first = await sizeOf('2');
   const search = { ...options, set: following(first), uncertainty: 0, tolerance: 30 };
-  const [{ recommended }] = await findCapacity(text, search);
+  const {
+    answers: [{ recommended }],
+  } = await findCapacity(text, search);
   assert.ok(Number(recommended) >= 2, `plans for ${recommended}`);
   const second = await sizeOf(recommended!);
   assert.deepEqual(

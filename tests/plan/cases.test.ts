@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { localStudy, type Study } from '../../src/assess/study.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { readScenario } from '../../src/questions/library.ts';
-import { estimateSize } from '../../src/questions/plan/size/evidence.ts';
+import { estimateSize } from '../../src/questions/plan/size/ask.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { explainFirstRun } from '../../src/study/remedy.ts';
 import { answerText, openingText } from '../cli/answer-text.ts';
@@ -62,9 +62,10 @@ test('a quota that lacks only the margin is raised with exit code 0', async () =
   assertShape(sizeOf(printed).plan?.settings, including(QUOTA));
 });
 
-test('the plan of an estimate has its nodes, pods and simulated sizes', async () => {
-  const { plan } = JSON.parse((await size('tiny', '--estimate', '-o', 'json')).out);
-  assert.deepEqual([plan.nodes, plan.pods, plan.fromNodes], [3, 3, [3, 9]]);
+test('an estimate has its nodes, pods and simulated sizes, and nothing about full runs', async () => {
+  const found = JSON.parse((await size('tiny', '--estimate', '-o', 'json')).out);
+  assertShape(found, { cluster: { nodes: 3, pods: 3 }, fromNodes: [3, 9] });
+  assertShape(found, { rows: undefined, seeds: undefined, missed: undefined });
 });
 
 test('large Services get no estimate, and the reason comes before any run', async () => {
@@ -93,7 +94,7 @@ test('a rollout that a rate limit holds up gets the flag, and one verdict', asyn
   assert.deepEqual([estimate.code, json.code, verdict], [0, 0, 'good']);
   assertShape(sizeOf(estimate), {
     size: hosts,
-    declined: (reason) => reason !== '',
+    declined: (decline) => decline !== undefined,
     plan: {
       settings: including(QUOTA, {
         real: including({ component: 'kube-controller-manager', name: 'kube-api-qps' }),

@@ -12,10 +12,12 @@ const test = suite('plan: margin and cautions');
 function planFor(fixed: number, osShare = 0): number | null {
   const at = (value: number, used: number) => ({
     value,
-    headroom: [{ kind: 'memory' as const, name: 'host', used, atMost: false }],
+    headroom: [
+      { kind: 'memory' as const, name: 'host', used: 1.33 * used + osShare, atMost: false },
+    ],
   });
   const sides = { easiest: at(0, fixed), limit: at(1000, 1) };
-  const rest = { descending: false, isMemoryBound: true, osShare: () => osShare };
+  const rest = { descending: false, isMemoryBound: true };
   const value = valueWithMargin({ ...sides, ...rest });
   return value === null ? null : Math.round(value);
 }
@@ -29,7 +31,7 @@ test('real memory of 1.33 times the simulated still fits at the planned value', 
 
 test('the safety margin raises the value if larger values are better', () => {
   const at = { value: 4, headroom: [] };
-  const question = { limit: at, easiest: at, isMemoryBound: false, osShare: () => 0 };
+  const question = { limit: at, easiest: at, isMemoryBound: false };
   assert.equal(valueWithMargin({ ...question, descending: true }), 6);
 });
 

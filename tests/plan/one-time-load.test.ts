@@ -1,10 +1,12 @@
 /** Plans for a cluster whose load is one large Job, which has no estimate. */
+
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { localStudy, type Study } from '../../src/assess/study.ts';
 import { readScenario } from '../../src/questions/library.ts';
-import { findSize } from '../../src/questions/plan/size/evidence.ts';
+import { findSize } from '../../src/questions/plan/size/ask.ts';
+import { declineText } from '../../src/questions/plan/text/declined.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { sizeOf } from '../cli/typed-answers.ts';
 import { twoLevelSuite } from '../support/level.ts';
@@ -37,7 +39,7 @@ test('a Job that is created during the rolling restart gets a plan, after a time
     estimate: undefined,
     failovers: including({ outcome: 'recovered' }),
   });
-  assert.ok(printed.err.includes(sizeOf(printed).declined!), printed.err);
+  assert.ok(printed.err.includes(declineText(sizeOf(printed).declined!)), printed.err);
   assert.equal(printed.code, 0);
   const quick = await call(['size', FILE, '--estimate', '-o', 'json', ...flags]);
   record(printed.err, quick.err);

@@ -1,11 +1,13 @@
 /** Checks estimates, their confirmation and the failover runs on simulated clusters. */
+
 import * as assert from 'node:assert/strict';
 import { nodeCount } from '../../src/analyze/cluster/node-count.ts';
 import { localStudy, type Study } from '../../src/assess/study.ts';
 import { findCapacity, readScenario, sizeControlPlane } from '../../src/questions/library.ts';
 import { isDecline } from '../../src/questions/plan/demand/declines.ts';
 import { failoverOutcome } from '../../src/questions/plan/failover.ts';
-import { estimateSize, findSize } from '../../src/questions/plan/size/evidence.ts';
+import { GIB, OS_GIB } from '../../src/questions/plan/limits/margin.ts';
+import { estimateSize, findSize } from '../../src/questions/plan/size/ask.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { wordingOf } from '../support/wording.ts';
 
@@ -59,9 +61,11 @@ test('size gives the estimate after two small runs, and one full run agrees with
     ],
   );
   assert.equal(found.verdict, 'good');
+  assert.ok(!found.isEstimate);
   const { use } = found.rows[0];
-  assert.ok(Math.abs(found.estimate!.use.memory / use.memory - 1) < 0.1);
-  assert.ok(Math.abs(found.estimate!.use.cpu / use.cpu - 1) < 0.2);
+  const { steady, size } = found.estimate!;
+  assert.ok(Math.abs((steady.bytes / GIB + OS_GIB) / size.memoryGiB / use.memory - 1) < 0.1);
+  assert.ok(Math.abs(steady.cores / size.cores / use.cpu - 1) < 0.2);
   assert.ok(found.plan!.peak.bytes > found.plan!.steady.bytes);
 });
 
@@ -72,12 +76,13 @@ test('capacity confirms its estimate in a few runs, with none for the interval',
     vary: 'kubernetes.nodeGroups.worker.count=20..2000',
     failover: 'estimate',
   } as const;
-  const [estimate] = await findCapacity(cluster(20, PRODUCTION), { ...options, estimate: true });
+  const {
+    answers: [estimate],
+  } = await findCapacity(cluster(20, PRODUCTION), { ...options, estimate: true });
   assert.deepEqual([estimate.isEstimate, study.nodes.splice(0)], [true, [20, 100]]);
-  const [{ row, recommended, bottlenecks, estimate: compared }] = await findCapacity(
-    cluster(20, PRODUCTION),
-    options,
-  );
+  const [found] = (await findCapacity(cluster(20, PRODUCTION), options)).answers;
+  assert.ok(!found.isEstimate);
+  const { row, recommended, bottlenecks, estimate: compared } = found;
   assert.ok(study.nodes.length <= 7, `${study.nodes}`);
   assert.deepEqual([compared?.value, compared?.agrees], [estimate.row.good, true]);
   assert.deepEqual([bottlenecks?.[0].kind, estimate.bottlenecks?.[0].kind], ['memory', 'memory']);
@@ -93,19 +98,20 @@ test('an estimate does not plan for a size at which a controller is throttled', 
   load: [{ name: releases, rollouts: { pods: 0.1/s } }]`,
   );
   const set = ['kubernetes.controlPlane.memory=64GiB'];
-  const [{ row, recommended, throttledAbove, cautions, limits, bottlenecks }] = await findCapacity(
-    text,
-    {
-      study: cache,
-      set,
-      vary: 'kubernetes.grow=1..100',
-      estimate: true,
-    },
-  );
-  assert.equal(bottlenecks?.[0].kind, 'qps');
+  const {
+    answers: [found],
+  } = await findCapacity(text, {
+    study: cache,
+    set,
+    vary: 'kubernetes.grow=1..100',
+    estimate: true,
+  });
+  assert.ok(found.isEstimate);
+  const { row, recommended, throttledAbove, notes, limits, bottlenecks } = found;
+  assert.equal(bottlenecks[0].kind, 'qps');
   assert.ok(Number(throttledAbove) < +row.good / 2, `${throttledAbove} ${row.good}`);
   assert.ok(Number(recommended) > 0 && Number(recommended) <= Number(throttledAbove));
-  record(cautions?.[0]);
+  record(notes[0].text);
   // The rate limit is reported as the calls over the setting, even above 100 %.
   const { demand, value } = limits!.find(({ kind }) => kind === 'qps')!;
   assert.ok(demand > 2 * value);
@@ -114,9 +120,11 @@ test('an estimate does not plan for a size at which a controller is throttled', 
 
 test('an idle cluster of three nodes fits 2 cores and 4 GiB, and survives both faults', async () => {
   const idle = cluster(3, 'crds: [{ count: 17, schemaSize: 10KB }]\n  agents: [coredns]');
-  const { size, verdict, failovers } = await sizeControlPlane(idle, {
+  const found = await sizeControlPlane(idle, {
     set: ['thresholds=[]', 'horizon=300s'],
   });
+  assert.ok(!found.isEstimate);
+  const { size, verdict, failovers } = found;
   assert.deepEqual([verdict, size.cores, size.memoryGiB], ['good', 2, 4]);
   assert.deepEqual(
     failovers?.map(({ fault, outcome }) => `${fault}: ${outcome}`),
@@ -134,7 +142,7 @@ test('a burst has no estimate, and is simulated in full', async () => {
     (one) => reasons.push(isDecline(one) ? one.reason : 'an estimate'),
   );
   assert.deepEqual(reasons, ['not steady']);
-  assert.deepEqual([found.isEstimate, found.verdict], [undefined, 'good']);
+  assert.deepEqual([found.isEstimate, found.verdict], [false, 'good']);
 });
 
 test('API servers sized for the steady state are OOM-killed in a rolling restart', async () => {

@@ -24,8 +24,8 @@ test('more API servers carry a fan-out that larger hosts cannot', () => {
 });
 
 test('no size is enough if the runtime is full on five hosts, and the answer says why', () => {
-  const { fits, runtime, size, peak } = planHosts(watched(9500), profiled, choices);
-  assert.deepEqual([fits, peak.cores < size.cores], [false, true]);
+  const { fit, runtime, size, peak } = planHosts(watched(9500), profiled, choices);
+  assert.deepEqual([fit, peak.cores < size.cores], ['exceeds', true]);
   assert.deepEqual([runtime!.demand > 1, runtime!.isProfiled], [true, true]);
   record(runtimeText(runtime!, size), runtimeAdvice(runtime!));
 });

@@ -134,7 +134,7 @@ test('relists need more cores, writes need a faster disk, and a million nodes ne
   const small = planHosts(cluster(20), scenario, choices);
   assert.ok(plan.disk!.fsyncP99Seconds < small.disk!.fsyncP99Seconds);
   assert.ok(plan.disk!.iops > small.disk!.iops);
-  assert.equal(planHosts(cluster(1e6), scenario, choices).fits, false);
+  assert.equal(planHosts(cluster(1e6), scenario, choices).fit, 'exceeds');
 });
 
 test('measured use narrows the margin', () => {

@@ -5,7 +5,7 @@ import { compactionFindings } from '../../src/analyze/notes/compaction-note.ts';
 import { type Judged, judgeOnce } from '../../src/assess/judge.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { readScenario } from '../../src/questions/library.ts';
-import { findSize } from '../../src/questions/plan/size/evidence.ts';
+import { findSize } from '../../src/questions/plan/size/ask.ts';
 
 const TEXT = `apiVersion: wavetank/v1alpha1
 kind: Scenario

@@ -27,7 +27,9 @@ thresholds: [{ metric: ${LATENCY}, expect: mean < 10ms }]
 
 test('findCapacity finds the slowest fsync that meets a latency threshold', async () => {
   const vary = 'etcd.disk.fsync.constant=1ms..20ms';
-  const [{ row }] = await findCapacity(scenario('1ms'), { vary, uncertainty: 0, seedsMax: 3 });
+  const {
+    answers: [{ row }],
+  } = await findCapacity(scenario('1ms'), { vary, uncertainty: 0, seedsMax: 3 });
   assert.ok(Number.parseFloat(row.good) > 4 && Number.parseFloat(row.good) < 10, row.good);
 });
 

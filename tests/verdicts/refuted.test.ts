@@ -52,13 +52,17 @@ test('a backlog that is not overdue grows only if it rises steadily', () => {
 });
 
 test('capacity finds that an operator needs more workers, not fewer', async () => {
-  const [answer] = await findCapacity(OPERATOR, { ...SEARCH, vary: `${WORKERS}=1..40` });
+  const {
+    answers: [answer],
+  } = await findCapacity(OPERATOR, { ...SEARCH, vary: `${WORKERS}=1..40` });
   assert.ok(answer.descending);
   assert.ok(Number(answer.recommended) > 10 && Number(answer.row.bad) < 10, answer.recommended);
 });
 
 test('a range without a failure gets no plan outside it', async () => {
-  const [answer] = await findCapacity(OPERATOR, { ...SEARCH, vary: `${WORKERS}=11..12` });
+  const {
+    answers: [answer],
+  } = await findCapacity(OPERATOR, { ...SEARCH, vary: `${WORKERS}=11..12` });
   assert.deepEqual([answer.passesFrom, answer.recommended], ['11', '11']);
 });
 

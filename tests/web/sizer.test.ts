@@ -1,8 +1,9 @@
 /** The sizing view must show what the command that it displays prints. */
+
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
 import { useBars } from '../../src/questions/plan/pictures/use-bars.ts';
+import type { SizeResult } from '../../src/questions/plan/size/result.ts';
 import { sized } from '../../web/sizer.ts';
 import { PROFILE_PODS } from '../../web/sizing-state.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
@@ -43,7 +44,7 @@ for (const [nodes, profile, provider] of [
 
 test('the bars are to scale, and all limits are at the same place', async () => {
   const flags = ['--nodes', '5000', '--provider', 'gke', '--estimate', '--output', 'json'];
-  const answer: SizeAnswer = JSON.parse((await call(['size', ...flags, ...PLACES])).out);
+  const answer: SizeResult = JSON.parse((await call(['size', ...flags, ...PLACES])).out);
   const [{ drawing, table }] = useBars([answer]);
   // The first three are the key.
   const widths = [...drawing.markup.matchAll(/ width="([\d.]+)"/g)].slice(3).map(([, one]) => +one);

@@ -4,34 +4,21 @@ import { type Command, Option } from 'commander';
 import type { Study } from '../../assess/study.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { csvText } from '../../output/csv-files.ts';
-import { type AddedFigures, withAddedFigures } from '../../output/diagnosis/added-figures.ts';
+import { jsonText } from '../../output/json.ts';
 import {
   capacityAnswer,
   capacityEstimateLine,
-  capacityJson,
-  capacityVerdict,
+  capacityPictures,
 } from '../../questions/plan/capacity/answer.ts';
-import { releasedCapacity } from '../../questions/plan/capacity/estimated.ts';
+import type { Tried } from '../../questions/plan/capacity/ask.ts';
+import { askCapacity } from '../../questions/plan/capacity/ask.ts';
 import {
   type CapacityQuery,
   capacityQuestions,
   growthRange,
 } from '../../questions/plan/capacity/question.ts';
-import type { CapacityAnswer } from '../../questions/plan/capacity/result.ts';
-import {
-  addedAtLimit,
-  studyCapacity,
-  type Tried,
-  triedIn,
-} from '../../questions/plan/capacity/study.ts';
-import { capacityFile } from '../../questions/plan/capacity/text/details.ts';
-import { refuseUntestedSearch } from '../../questions/plan/capacity/varied-field.ts';
-import { isDecline } from '../../questions/plan/demand/declines.ts';
-import { frontierPicture } from '../../questions/plan/pictures/frontier.ts';
-import { growthPictures } from '../../questions/plan/pictures/growth.ts';
-import { knownConstants } from '../../run/constants.ts';
+import { capacityFile } from '../../questions/plan/capacity/table.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
-import { valueText } from '../../scenario/syntax/range.ts';
 import { writeAnswerFiles } from '../../store/answer-files.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
 import type { ResultSet } from '../../store/result-set.ts';
@@ -91,57 +78,37 @@ function capacityCommand(
   io: CommandIo,
 ): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
-    const search = {
-      ...planOptions(options, study),
-      tier: options.tier,
-      onNarrowed: bracketPrinter(io),
-    };
     const read = scenarioReader('capacity', file, options, io);
     const vary = options.vary ?? growthRange(read);
     if (options.benchmarks?.nodes !== undefined && read([]).kubernetes?.grow !== undefined)
       refuseOtherGrowth([vary, options.varyAlso ?? '']);
     const questions = capacityQuestions({ ...options, vary }, read);
-    const [{ range, scenarioAt }] = questions;
+    const [{ range }] = questions;
     const ends = questions.flatMap((one) =>
       [range.low, range.high].map((end) => one.scenarioAt(end)),
     );
     printCluster(file, ends, options, io);
-    const answers: CapacityAnswer[] = [];
     const tried: Tried[] = [];
-    const added: AddedFigures[] = [];
-    const printEstimate = estimatePrinter(capacityEstimateLine, io);
-    for (const question of questions) {
-      const found = await studyCapacity(question, search, (first) =>
-        printEstimate(isDecline(first) ? first : releasedCapacity(question, { result: first })),
-      );
-      const answer = releasedCapacity(question, found);
-      if (answer.row.bad === '') await refuseUntestedSearch(question, study);
-      answers.push(answer);
-      tried.push(...triedIn(question, found));
-      added.push(addedAtLimit(question, found));
-    }
-    const rows = answers.map(({ row }) => row);
-    const picture = frontierPicture(rows, valueText(range, range.low));
-    const csv = capacityFile(answers);
-    const pictures = [...growthPictures(answers), ...(picture === null ? [] : [picture])];
+    const result = await askCapacity(questions, {
+      ...planOptions(options, study),
+      tier: options.tier,
+      onNarrowed: bracketPrinter(io),
+      onEstimate: estimatePrinter(capacityEstimateLine, io),
+      onTried: (point) => tried.push(point),
+    });
+    const [csv, pictures] = [capacityFile(result.answers), capacityPictures(result)];
     const files = writeAnswerFiles(options.out, csv, pictures);
-    const scenario = scenarioAt(range.low);
-    const { name } = scenario;
-    const command = io.typed().repeated(shownOptions(options, [{ scenario }]).set).text;
-    const plot = picture?.plot ?? [];
-    const findings = { name, command, answers, plot, constants: knownConstants(), briefFor: files };
-    const answer = withAddedFigures(capacityAnswer(findings), added);
-    const whole = { answer, pictures, tables: [csv] };
-    const code = PLAN_EXITS[capacityVerdict(answers)];
+    const command = io.typed().repeated(shownOptions(options, [{ scenario: ends[0] }]).set).text;
+    const answer = capacityAnswer(result, { command, files });
     const reply = {
-      code,
+      code: PLAN_EXITS[result.verdict],
       answers: [answer],
-      json: () => capacityJson(findings),
+      json: () => jsonText({ ...result, command }),
       csv: () => csvText(csv),
     };
     return withExtras(reply, options, async ({ exportStudy }) => {
       const set = tried.length === 0 ? null : await resultsOf(tried, command, study);
-      return exportStudy(whole, set, options, io);
+      return exportStudy({ answer, pictures, tables: [csv] }, set, options, io);
     });
   });
 }

@@ -3,17 +3,17 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { ReadScenario } from '../../assess/study.ts';
 import { UserError } from '../../host/user-error.ts';
-import { type AddedFigures, withAddedFigures } from '../../output/diagnosis/added-figures.ts';
-import { causeBars } from '../../questions/plan/pictures/cause-bars.ts';
+import { jsonText } from '../../output/json.ts';
 import { growthPictures } from '../../questions/plan/pictures/growth.ts';
-import { useBars } from '../../questions/plan/pictures/use-bars.ts';
-import { sizesAnswer, sizesJson, worstVerdict } from '../../questions/plan/size/answer.ts';
-import { findSize } from '../../questions/plan/size/evidence.ts';
-import { nodesFor, type PodCount, withPods } from '../../questions/plan/size/pod-count.ts';
-import { PROFILES, type Profile, profileSettings } from '../../questions/plan/size/profiles.ts';
-import { grownTo } from '../../questions/plan/size/question.ts';
-import { type SizeFindings, sizeFile } from '../../questions/plan/size/text/details.ts';
-import { failsAsWritten } from '../../questions/plan/size/text/failure.ts';
+import { sizePictures, sizesAnswer } from '../../questions/plan/size/answer.ts';
+import { findSize } from '../../questions/plan/size/ask.ts';
+import type { SizeChoice } from '../../questions/plan/size/clusters.ts';
+import { clustersOfFile, clustersOfProfile } from '../../questions/plan/size/clusters.ts';
+import type { PodCount } from '../../questions/plan/size/pod-count.ts';
+import { PROFILES } from '../../questions/plan/size/profiles.ts';
+import type { SizeResult } from '../../questions/plan/size/result.ts';
+import { joinedSizes, verdictAsWritten } from '../../questions/plan/size/result.ts';
+import { sizeFile } from '../../questions/plan/size/table.ts';
 import { sizeEstimateLine } from '../../questions/plan/size/text/screen.ts';
 import { initTemplate } from '../../scenario/help/template.ts';
 import { writeAnswerFiles } from '../../store/answer-files.ts';
@@ -40,34 +40,20 @@ import {
 } from '../workbench/plan-flags.ts';
 import { scenarioReader, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
-export interface SizeCommandOptions extends WorkbenchOptions, PlanFlags, ExtraOutputs {
-  /** Total node counts to grow to. Without a file, they apply to a production profile. */
-  readonly nodes?: readonly number[];
-  readonly pods?: PodCount;
-  readonly profile?: Profile;
+export interface SizeCommandOptions extends WorkbenchOptions, PlanFlags, ExtraOutputs, SizeChoice {
   readonly hosts?: string;
 }
 
-/** One reader for each cluster size. */
-function readersOf(
+function clustersOf(
   file: string | undefined,
   options: SizeCommandOptions,
   io: CommandIo,
 ): ReadScenario[] {
-  const { nodes, pods, profile, set } = options;
-  const filled = (read: ReadScenario) => (pods ? withPods(pods, read, file === undefined) : read);
-  if (file !== undefined) {
-    const own = profile === undefined ? [] : [`kubernetes.production.profile=${profile}`];
-    const read = scenarioReader('size', file, { ...options, set: [...own, ...set] }, io);
-    return (nodes?.map((count) => grownTo(count, read)) ?? [read]).map(filled);
-  }
-  const source = { text: initTemplate('capacity'), files: {} };
-  const ofProfile = (count: number): ReadScenario => {
-    const input = { ...options, source, set: [...profileSettings(count, profile), ...set] };
-    return scenarioReader('size', 'the capacity template', input, io);
-  };
-  if (nodes !== undefined) return nodes.map(ofProfile).map(filled);
-  return pods ? [ofProfile(nodesFor(pods.count, ofProfile(SAMPLE_NODES)))] : [];
+  const source = file === undefined ? { text: initTemplate('capacity'), files: {} } : undefined;
+  return (source ? clustersOfProfile : clustersOfFile)(options, (first) => {
+    const input = { ...options, source, set: [...first, ...options.set] };
+    return scenarioReader('size', file ?? 'the capacity template', input, io);
+  });
 }
 
 /** A plan would replace these settings in silence. */
@@ -82,11 +68,6 @@ function refuseGivenHosts(set: readonly string[], io: CommandIo): void {
     path: '',
     hint: `${/^(hosts|sites)=/.test(given) ? 'Use --hosts for their number. ' : ''}${toCheck}`,
   });
-}
-
-function addedToPlan({ added, isEstimate, cluster }: SizeFindings): AddedFigures {
-  const source = isEstimate ? 'by the estimate' : 'in the run of the plan';
-  return { added, where: cluster ? `${source} for ${cluster.nodes} nodes` : source };
 }
 
 function sizeCommand(
@@ -110,28 +91,22 @@ function sizeCommand(
       hosts: Number(options.hosts) || undefined,
       isProfile: file === undefined,
     };
-    const all: SizeFindings[] = [];
-    for (const read of readersOf(file, options, io)) {
-      const found = await findSize(read, plan, estimatePrinter(sizeEstimateLine, io));
-      all.push({ ...found, command });
-    }
-    const csv = sizeFile({ rows: all.flatMap(({ rows }) => rows) });
-    const growth = growthPictures(all);
-    const files = writeAnswerFiles(options.out, csv, growth);
-    const answer = withAddedFigures(sizesAnswer(all, files), all.map(addedToPlan));
-    const code = PLAN_EXITS[all.some(failsAsWritten) ? 'bad' : worstVerdict(all)];
-    const reply = { code, answers: [answer], json: () => sizesJson(all) };
-    return withExtras(reply, options, ({ exportStudy }) => {
-      const pictures = [...useBars(all), ...growth, ...causeBars(all[all.length - 1].causes)];
-      return exportStudy({ answer, pictures, tables: [csv] }, null, options, io);
-    });
+    const all: SizeResult[] = [];
+    for (const read of clustersOf(file, options, io))
+      all.push(await findSize(read, plan, estimatePrinter(sizeEstimateLine, io)));
+    const csv = sizeFile(all);
+    const files = writeAnswerFiles(options.out, csv, growthPictures(all));
+    const answer = sizesAnswer(all, { command, files });
+    const json = () => jsonText({ ...joinedSizes(all), command });
+    const reply = { code: PLAN_EXITS[verdictAsWritten(all)], answers: [answer], json };
+    return withExtras(reply, options, ({ exportStudy }) =>
+      exportStudy({ answer, pictures: sizePictures(all), tables: [csv] }, null, options, io),
+    );
   });
 }
 
 const SIZE_FOLDER = 'results/size';
 const PODS_MAX = 1_500_000;
-/** The size at which a profile's pods per node are counted. */
-const SAMPLE_NODES = 100;
 
 function podsOf(text: string): PodCount {
   const count = text.replace(/\/node$/, '');

@@ -12,18 +12,27 @@ import type { Headroom } from '../../analyze/verdicts/headroom.ts';
 import { hasFaults } from '../../analyze/verdicts/point-verdict.ts';
 import { startupCautions } from '../../assess/implied-slos.ts';
 import type { Judged } from '../../assess/judge.ts';
-import { hasProduction } from '../../scenario/kubernetes/added-nodes.ts';
 import { MODEL_ERROR, OS_GIB } from './limits/margin.ts';
 import type { HostPlan } from './size/hosts.ts';
 import type { SizeQuestion } from './size/question.ts';
 
-export const MANAGED_NOTE =
-  "The provider's hosts and flags are not published, so they are not checked.";
+export interface PlanNote {
+  readonly text: string;
+  /** It is about this scenario. The others hold for most plans. */
+  readonly isProminent: boolean;
+}
 
-export interface Notes {
-  readonly cautions: readonly string[];
-  /** The cautions that are about this scenario, most important first. */
-  readonly warnings: readonly string[];
+export const warning = (text: string): PlanNote => ({ text, isProminent: true });
+export const remark = (text: string): PlanNote => ({ text, isProminent: false });
+
+export const MANAGED_NOTE = remark(
+  "The provider's hosts and flags are not published, so they are not checked.",
+);
+
+/** Each text once, the prominent ones first. */
+export function distinctNotes(notes: readonly PlanNote[]): PlanNote[] {
+  const all = notes.toSorted((a, b) => Number(b.isProminent) - Number(a.isProminent));
+  return all.filter((note, i) => all.findIndex(({ text }) => text === note.text) === i);
 }
 
 /** What a plan rests on. */
@@ -45,7 +54,7 @@ export function notesOn(
   own: readonly string[],
   { judged = [], headroom = [], varied }: PlanGrounds = {},
   omitted: readonly NoteCode[] = [],
-): Notes {
+): PlanNote[] {
   const runs = judged.map(({ run }) => run);
   const notes = notesOfPlan(scenario, runs).filter((note) => !hasCode(note, ...omitted));
   const points = judged.map(({ summary }) => summary);
@@ -60,13 +69,11 @@ export function notesOn(
     ...decisive.filter((note) => !isTrouble(note)).map(textOf),
   ];
   const others = notes.filter(({ bias, isMet }) => isMet || bias === 'optimistic').map(textOf);
-  return {
-    warnings,
-    cautions: [...new Set([...warnings, ...others, ...startupCautions(scenario)])],
-  };
+  const remarks = [...others, ...startupCautions(scenario)];
+  return distinctNotes([...warnings.map(warning), ...remarks.map(remark)]);
 }
 
-export const when = (applies: unknown, text: string): string[] => (applies ? [text] : []);
+export const when = <T>(applies: unknown, item: T): T[] => (applies ? [item] : []);
 
 /** Any volume can be ordered with more IOPS, but not with a lower latency. */
 function isSlower(own: PlannedDisk, planned: Pick<PlannedDisk, 'fsyncP99Seconds'>): boolean {
@@ -74,10 +81,10 @@ function isSlower(own: PlannedDisk, planned: Pick<PlannedDisk, 'fsyncP99Seconds'
 }
 
 export function sizeNotes(
-  { goal, managed, contents }: SizeQuestion,
+  { goal, managed }: SizeQuestion,
   { size, disk }: HostPlan,
-  judged: readonly Judged[],
-): Notes & { readonly profile?: string } {
+  judged: Judged | undefined,
+): PlanNote[] {
   const { etcd, kubernetes } = goal;
   const isOwn = managed === undefined;
   const own = [
@@ -86,7 +93,7 @@ export function sizeNotes(
       `The scenario has one host. The plan has ${size.hosts}, to survive a crash; --hosts 1 sizes one.`,
     ),
     ...when(
-      isOwn && disk && etcdDisks(goal).some((one) => isSlower(diskFrom(one), disk)),
+      isOwn && etcdDisks(goal).some((one) => isSlower(diskFrom(one), disk)),
       "The scenario's disks are slower than the plan's, and were not tried. `wavetank run` judges them.",
     ),
     ...when(hasFaults(goal), "The scenario's faults and the thresholds on them are left out."),
@@ -102,12 +109,9 @@ export function sizeNotes(
     `Memory includes ${OS_GIB} GiB for the OS, plus the etcd database file.`,
     `${omitted} are not simulated; \`wavetank review\` covers them.`,
   ];
-  const isProfile = hasProduction(kubernetes) && contents === undefined;
-  const { profile } = Object(isProfile && kubernetes?.written.production);
-  const { cautions, warnings } = notesOn({ ...goal, faults: [], randomFaults: [] }, own, {
-    judged,
-  });
-  return { cautions: [...cautions, ...(isOwn ? ofHosts : [MANAGED_NOTE])], warnings, profile };
+  const steady = { ...goal, faults: [], randomFaults: [] };
+  const notes = notesOn(steady, own, { judged: judged && [judged] });
+  return [...notes, ...(isOwn ? ofHosts.map(remark) : [MANAGED_NOTE])];
 }
 
 /** Why no value of such a scenario passes. */

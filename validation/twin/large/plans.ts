@@ -46,10 +46,12 @@ export async function plannedNodes(cpuSpeed: number): Promise<{ plan: number; li
   const today = clusterOf({ ...HOST, cpuSpeed, nodes: 100, horizonS: 30 });
   const vary = 'kubernetes.nodeGroups.node.count=50..5000';
   const options = { vary, estimate: true, set: AS_MEASURED };
-  const [{ recommended, steps = [] }] = await findCapacity(stringify(today), options);
+  const {
+    answers: [{ recommended, plan }],
+  } = await findCapacity(stringify(today), options);
   return {
     plan: Number(recommended),
-    limit: steps.find(({ effect }) => effect === 'restart')!.nodes,
+    limit: plan!.scaled!.steps.find(({ effect }) => effect === 'restart')!.nodes,
   };
 }
 

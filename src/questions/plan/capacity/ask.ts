@@ -4,9 +4,12 @@
  * keeps margin and headroom, and survives the failovers.
  */
 
+import type { Scenario } from '../../../../spec/scenario/index.ts';
 import { nodeCount } from '../../../analyze/cluster/node-count.ts';
-import type { ManagedProvider } from '../../../analyze/cluster/providers/managed.ts';
+import type { Axes } from '../../../analyze/figures/measured.ts';
 import { measureOnce } from '../../../assess/judge.ts';
+import type { Study } from '../../../assess/study.ts';
+import { valueText } from '../../../scenario/syntax/range.ts';
 import type { PlannerOptions } from '../confirm.ts';
 import { type Decline, isDecline, whyNotScaled } from '../demand/declines.ts';
 import { demandOf } from '../demand/demand.ts';
@@ -17,7 +20,10 @@ import { holds } from '../limits/limits.ts';
 import { planTier } from '../limits/managed.ts';
 import { storeOn } from '../limits/store.ts';
 import { atProvider, checkTier, providerFlags, providerOf } from '../providers/provider.ts';
-import { CapacityEstimate, shrunkRunsOf } from './estimate.ts';
+import type { Capacity } from '../search/bisection.ts';
+import { conditionalPlans } from './conditional-plan.ts';
+import { CapacityEstimate, inRange, shrunkRunsOf } from './estimate.ts';
+import { estimatedCapacity } from './estimated.ts';
 import {
   type ConstantsInterval,
   dependsOnCosts,
@@ -26,35 +32,29 @@ import {
   type Searched,
   searchedInterval,
 } from './interval.ts';
+import { ladderOf, needsLadder } from './ladder.ts';
 import { confirmedPlan, estimatedPlan, type Planned, plannedValue } from './plan.ts';
 import { growsCluster, type Question } from './question.ts';
+import { recoveryLimit } from './recovery-limit.ts';
+import type { CapacityResult, EstimatedCapacity, FoundCapacity } from './result.ts';
 import { searchLimit, undecidedOf } from './search.ts';
+import type { Search } from './searched.ts';
+import { searchedCapacity } from './searched.ts';
+import { refuseUntestedSearch } from './varied-field.ts';
+
+/** A simulated scenario and its values of the varied parameters. */
+export interface Tried {
+  readonly axes: Axes;
+  readonly scenario: Scenario;
+}
 
 export interface CapacityOptions extends PlannerOptions {
   /** A managed provider's tier. The default is the smallest that holds the start of the range. */
   readonly tier?: string;
+  /** Gets the estimate, or the reason why a growing cluster has none, before the full runs. */
+  readonly onEstimate?: (estimate: EstimatedCapacity | Decline) => void;
+  readonly onTried?: (point: Tried) => void;
 }
-
-/** The limit comes from the scale model, as it always does for a managed control plane. */
-export interface EstimatedCapacity {
-  readonly kind: 'estimate';
-  readonly estimate: CapacityEstimate;
-  readonly plan: Planned;
-  readonly isTierAssumed: boolean;
-}
-
-/** The limit comes from full runs. */
-export interface SearchedCapacity {
-  readonly kind: 'searched';
-  readonly estimate: CapacityEstimate | Decline;
-  readonly plan: Planned;
-  readonly supply: Supply;
-  readonly searched: Searched;
-  readonly interval: ConstantsInterval;
-  readonly ignoredProvider?: ManagedProvider;
-}
-
-export type CapacityResult = EstimatedCapacity | SearchedCapacity;
 
 /** A provider's limits are counts and sizes, so two short runs at full size can stand in. */
 async function measuredModel(question: Question, options: PlannerOptions): Promise<ScaleModel> {
@@ -87,62 +87,113 @@ async function estimateOf(
   }
   if (isDecline(model)) return model;
   const estimate = new CapacityEstimate(question, model, supply);
-  const planned = Math.max(range.low, Math.min(range.high, estimate.largest(holds)));
+  const planned = inRange(range, estimate.largest(holds));
   return whyNotScaled(model, scenarioAt(planned)) ?? estimate;
 }
 
-/** `onEstimate` gets the estimate, or the reason why a growing cluster has none. */
-export async function findLimit(
-  asked: Question,
+async function intervalOf(
+  question: Question,
+  searched: Searched,
+  estimate: CapacityEstimate | undefined,
+  study: Study,
+): Promise<ConstantsInterval> {
+  const { method, uncertainty, isStorage, isClockError, samplesAlways } = question;
+  const isByWaits = (isStorage || isClockError) && !dependsOnCosts(searched);
+  const isSampled = !isByWaits || samplesAlways || method === 'bisect';
+  const isOpen = searched.capacity.good === null && undecidedOf(searched).length > 0;
+  if (isOpen || !isSampled) return NO_INTERVAL;
+  const byRuns = method === 'bisect' ? searchedInterval : predictedInterval;
+  return estimate?.intervalAround(searched.capacity) ?? byRuns(searched, uncertainty, study);
+}
+
+/** Finds the limit by full runs, then the plan, and then what lies beyond the limit. */
+async function search(
+  question: Question,
+  supply: Supply,
+  found: CapacityEstimate | Decline,
   options: CapacityOptions,
-  onEstimate: (estimate: EstimatedCapacity | Decline) => void,
-): Promise<CapacityResult> {
-  const { range, method, uncertainty } = asked;
-  const provider = providerOf(asked.scenarioAt(range.low), options.provider);
-  const flags = provider.managed
-    ? providerFlags(asked.scenarioAt(range.high), provider.managed)
-    : [];
-  const scenarioAt: Question['scenarioAt'] = (value, set) =>
-    atProvider(asked.scenarioAt(value, [...flags, ...(set ?? [])]), provider.managed);
-  const question = { ...asked, scenarioAt };
-  const scenario = scenarioAt(range.low);
-  checkTier(options.tier, provider.managed);
-  const isOwn = !growsCluster(question) || nodeCount(scenarioAt(range.high)) === 0;
-  const supply = {
-    scenario,
-    headroom: options.headroom,
-    tier: options.tier,
-    ...(isOwn ? {} : provider),
-  };
-  const found = await estimateOf(question, supply, options);
+): Promise<Omit<Search, 'ignoredProvider'>> {
+  const { path, range, also, isClockError } = question;
+  const { study } = options;
   const estimate = isDecline(found) ? undefined : found;
-  const isTierAssumed = supply.managed !== undefined && options.tier === undefined;
-  const first: EstimatedCapacity | Decline = isDecline(found)
-    ? found
-    : { kind: 'estimate', estimate: found, plan: estimatedPlan(question, found), isTierAssumed };
-  // No run can pass if retained objects fill etcd in the smallest cluster already.
-  const isFull =
-    estimate &&
-    estimate.limit < range.low &&
-    storeOn(estimate.demandAt(range.low), estimate.growth.supply)?.full?.isPiledUp;
-  if (!isDecline(first) && (options.estimate || isFull)) return first;
-  if ((growsCluster(question) && method === 'predict') || options.estimate) onEstimate(first);
-  if (!isDecline(first) && supply.managed)
-    return { ...first, plan: await confirmedPlan(question, first.plan, options) };
   const searched = await searchLimit(question, options, estimate?.hint);
-  const { good } = searched.capacity;
-  const atLimit = searched.judged.get(good ?? Number.NaN);
+  const second = also === '' ? {} : Object.fromEntries([also.split(/=(.*)/s)]);
+  for (const [value, { scenario }] of searched.judged)
+    options.onTried?.({ axes: { ...second, [path]: valueText(range, value) }, scenario });
+  const atLimit = searched.judged.get(searched.capacity.good ?? Number.NaN);
   const corrected = atLimit ? estimate?.correctedBy(demandOf(atLimit)) : estimate;
-  const intervalOf = method === 'bisect' ? searchedInterval : predictedInterval;
-  const isByWaits = (question.isStorage || question.isClockError) && !dependsOnCosts(searched);
-  const isSampled = !isByWaits || question.samplesAlways || method === 'bisect';
-  const interval =
-    (good === null && undecidedOf(searched).length > 0) || !isSampled
-      ? NO_INTERVAL
-      : (corrected?.intervalAround(searched.capacity) ??
-        (await intervalOf(searched, uncertainty, options.study)));
+  const interval = await intervalOf(question, searched, corrected, study);
   const start = plannedValue(question, supply, searched, corrected);
-  const plan = await confirmedPlan(question, start, options);
-  const ignoredProvider = provider.managed;
-  return { kind: 'searched', estimate: found, plan, supply, searched, interval, ignoredProvider };
+  const planned = start && (await confirmedPlan(question, start, options));
+  const hasLadder = !isClockError && needsLadder(question, searched);
+  const ladder = hasLadder ? await ladderOf(question, searched, study) : [];
+  const value = isClockError ? null : (planned?.value ?? null);
+  const conditions = value === null ? [] : await conditionalPlans(question, searched, value, study);
+  return { searched, interval, estimate: found, planned, supply, ladder, conditions };
+}
+
+/** Adds the limit of recovery from the fault, if one was given and some value passes without it. */
+async function withRecovery(
+  found: FoundCapacity,
+  question: Question,
+  { good, descending }: Pick<Capacity, 'good' | 'descending'>,
+  options: CapacityOptions,
+): Promise<FoundCapacity> {
+  const { fault, range } = question;
+  if (fault === undefined || good === null || good < range.low) return found;
+  const recovery = await recoveryLimit(question, fault, { good, descending }, options);
+  return { ...found, recovery, verdict: recovery.good === '' ? 'bad' : found.verdict };
+}
+
+async function findLimit(asked: Question, options: CapacityOptions): Promise<FoundCapacity> {
+  const { range, method } = asked;
+  const { headroom, tier, onEstimate } = options;
+  const provider = providerOf(asked.scenarioAt(range.low), options.provider);
+  const { managed } = provider;
+  const flags = managed ? providerFlags(asked.scenarioAt(range.high), managed) : [];
+  const scenarioAt: Question['scenarioAt'] = (value, set) =>
+    atProvider(asked.scenarioAt(value, [...flags, ...(set ?? [])]), managed);
+  const question = { ...asked, scenarioAt };
+  checkTier(tier, managed);
+  const isOwn = !growsCluster(question) || nodeCount(scenarioAt(range.high)) === 0;
+  const supply = { scenario: scenarioAt(range.low), headroom, tier, ...(isOwn ? {} : provider) };
+  const estimate = await estimateOf(question, supply, options);
+  const announces = (growsCluster(question) && method === 'predict') || options.estimate;
+  if (isDecline(estimate)) {
+    if (announces) onEstimate?.(estimate);
+  } else {
+    const first = estimatedPlan(question, estimate);
+    const answerWith = (planned: Planned): EstimatedCapacity =>
+      estimatedCapacity(asked, estimate, planned, supply.managed !== undefined && !tier);
+    const limit = { good: Math.min(range.high, estimate.limit), descending: false };
+    // No run can pass if retained objects fill etcd in the smallest cluster already.
+    const isFull =
+      limit.good < range.low &&
+      storeOn(estimate.demandAt(range.low), estimate.growth.supply)?.full?.isPiledUp;
+    if (options.estimate || isFull) return withRecovery(answerWith(first), asked, limit, options);
+    if (announces) onEstimate?.(answerWith(first));
+    if (supply.managed) {
+      const planned = await confirmedPlan(question, first, options);
+      return withRecovery(answerWith(planned), asked, limit, options);
+    }
+  }
+  const found = await search(question, supply, estimate, options);
+  const answer = searchedCapacity(asked, { ...found, ignoredProvider: managed });
+  return withRecovery(answer, asked, found.searched.capacity, options);
+}
+
+export async function askCapacity(
+  questions: readonly Question[],
+  options: CapacityOptions,
+): Promise<CapacityResult> {
+  const answers: FoundCapacity[] = [];
+  for (const question of questions) {
+    const found = await findLimit(question, options);
+    if (found.row.bad === '') await refuseUntestedSearch(question, options.study);
+    answers.push(found);
+  }
+  const verdicts = answers.map(({ verdict }) => verdict);
+  const verdict = (['undecided', 'good'] as const).find((one) => verdicts.includes(one)) ?? 'bad';
+  const [{ scenarioAt, range }] = questions;
+  return { kind: 'wavetank/capacity/v1', name: scenarioAt(range.low).name, verdict, answers };
 }

@@ -3,9 +3,12 @@
 import type { LimitCause } from '../../../analyze/causes/cause.ts';
 import { type LimitKind, WINDOW_LIMITS } from '../../../analyze/causes/limits/limits.ts';
 import type { Headroom, HeadroomKind } from '../../../analyze/verdicts/headroom.ts';
-import type { CapacityAnswer, CapacityRow } from './result.ts';
+import { bottlenecksOf } from '../../../analyze/verdicts/headroom.ts';
+import type { Judged } from '../../../assess/judge.ts';
+import type { Searched } from './interval.ts';
+import type { CapacityRow, FailingValue } from './result.ts';
 
-/** The limits whose use is measured, under their released names. */
+/** The limits whose use is measured, by their kind of resource. */
 const RESOURCES: Partial<Record<LimitKind, HeadroomKind>> = {
   cpu: 'cpu',
   'cpu-quota': 'cpu',
@@ -28,11 +31,10 @@ const NETWORK: readonly LimitKind[] = [
 ];
 
 /** The first limit in the diagnosis of the first failing value. An OOM kill needs no diagnosis. */
-export function limitingCause({
-  diagnosis,
-  oomKilled,
-}: Pick<CapacityAnswer, 'diagnosis' | 'oomKilled'>): LimitCause | undefined {
-  return oomKilled ? undefined : diagnosis?.causes.find((cause) => 'path' in cause);
+export function limitingCause(failing: FailingValue | undefined): LimitCause | undefined {
+  return failing?.oomKilled
+    ? undefined
+    : failing?.diagnosis?.causes.find((cause) => 'path' in cause);
 }
 
 export function isUseOf(cause: LimitCause | undefined, resource: Headroom | undefined): boolean {
@@ -55,4 +57,36 @@ export function rankedLimits(
     ...bottlenecks,
   ].map(({ kind, name }) => `${name} (${kind})`);
   return { bottleneck, next, bottlenecks };
+}
+
+/** The most utilized resource of each kind just below or above the limit, highest first. */
+export function bottlenecksAt(good: Judged | undefined, bad: Judged | undefined): Headroom[] {
+  const of = (side: Judged | undefined): Headroom[] =>
+    side === undefined ? [] : bottlenecksOf(side.summary, side.scenario);
+  // After an OOM kill the other resources show the restart, not the load.
+  const killed = bad !== undefined && bad.oomKilled !== '';
+  const all = killed
+    ? of(good ?? bad)
+    : [...of(good), ...of(bad).map((one) => ({ ...one, used: Math.min(1, one.used) }))];
+  // Of several full resources, the one that was already full below the limit stays first.
+  const first = ({ kind }: Headroom): number => (killed && kind === 'memory' ? 1 : 0);
+  all.sort((a, b) => first(b) - first(a) || b.used - a.used);
+  return all.filter(({ kind }, i) => all.findIndex((other) => other.kind === kind) === i);
+}
+
+/** Utilization counts as constant if it grows by less than this up to the limit. */
+const GROWTH_MIN = 0.02;
+/** Between values that differ by a smaller share, even a growing utilization looks constant. */
+const SPREAD_MIN = 0.2;
+
+/** Whether utilization ignores the parameter, like a slow disk when round-trip time is varied. */
+export function isConstant(fullest: Headroom | undefined, { capacity, judged }: Searched): boolean {
+  const { good, descending } = capacity;
+  if (fullest === undefined || good === null) return false;
+  const [easiest, at] = [...judged][descending ? judged.size - 1 : 0];
+  if (Math.abs(good - easiest) <= SPREAD_MIN * Math.max(good, easiest)) return false;
+  const before = bottlenecksOf(at.summary, at.scenario).find(
+    ({ kind, name }) => kind === fullest.kind && name === fullest.name,
+  );
+  return before !== undefined && fullest.used - before.used < GROWTH_MIN;
 }

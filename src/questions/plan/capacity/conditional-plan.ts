@@ -8,18 +8,8 @@ import { rounded } from './estimate.ts';
 import type { Searched } from './interval.ts';
 import type { Question } from './question.ts';
 
-/** Only results that were stored by an earlier release have it. */
-export interface ProductionDiskPlan {
-  /** False if only stalls were added. */
-  readonly hasLimits: boolean;
-  /** The hardest value that was tried and passes on such disks; '' if there is none. */
-  readonly value: string;
-  /** The longest stall of an hour at the planned value, if it outlasts the election timeout. */
-  readonly stallSeconds?: number;
-}
-
 /** What the condition does at the planned value, and the hardest value that passes under it. */
-export type ConditionalPlan = ConditionResult & Pick<ProductionDiskPlan, 'value'>;
+export type ConditionalPlan = ConditionResult & { readonly value: string };
 
 /** Each value that is tried is this many times easier than the one before. */
 const STEP = 1.5;
@@ -42,10 +32,10 @@ export async function conditionalPlans(
   { capacity, judged, scenarioAt }: Searched,
   planned: number,
   study: Study,
-): Promise<ConditionalPlan[] | undefined> {
+): Promise<ConditionalPlan[]> {
   const atLimit = judged.get(capacity.good ?? Number.NaN);
   const values = easierValues(question, planned, capacity.descending);
-  if (atLimit === undefined || values.length === 0) return undefined;
+  if (atLimit === undefined || values.length === 0) return [];
   const results: ConditionResult[] = [];
   let value = '';
   for (const at of values) {

@@ -33,6 +33,10 @@ export const FSYNC_P99_SECONDS_MAX = 0.01;
 /** A limit that is beyond both this size and the range is left out. */
 const STEP_NODES_MAX = 20_000;
 
+export function inRange({ low, high }: Range, value: number): number {
+  return Math.max(low, Math.min(high, value));
+}
+
 export function rounded({ whole }: Range, value: number, round = Math.floor): number {
   return whole ? round(value) : Number(value.toPrecision(3));
 }

@@ -23,12 +23,11 @@ import { asHeadroom, holds, hostLimits } from '../limits/limits.ts';
 import { GIB, latencyError, MODEL_ERROR, valueWithMargin } from '../limits/margin.ts';
 import { type Peak, replicasOf } from '../limits/peak.ts';
 import type { HostSize } from '../size/hosts.ts';
-import { type CapacityEstimate, rounded } from './estimate.ts';
+import { type CapacityEstimate, inRange, rounded } from './estimate.ts';
 import type { Searched } from './interval.ts';
 import { growsCluster, type Question } from './question.ts';
 
-export interface UntriedPlan {
-  readonly kind: 'untried';
+export interface Planned {
   /** Null if no value has the margin. */
   readonly value: number | null;
   /** The last value that passes. */
@@ -38,17 +37,11 @@ export interface UntriedPlan {
   readonly descending: boolean;
   readonly supply: Supply;
   readonly estimate?: CapacityEstimate;
-}
-
-type PlanOutcome = ConfirmationResult & { readonly demand: ClusterDemand };
-
-export interface TriedPlan extends Omit<UntriedPlan, 'kind'> {
-  readonly kind: 'tried';
+  /** The runs that tried it, and the harder plans before it. */
   readonly attempts: readonly Attempt<number, PlanOutcome>[];
 }
 
-/** `none`: no value passes. */
-export type Planned = { readonly kind: 'none' } | UntriedPlan | TriedPlan;
+type PlanOutcome = ConfirmationResult & { readonly demand: ClusterDemand };
 
 /** After a failure, the next attempt has this many times less load. */
 const STEP = 1.5;
@@ -76,17 +69,17 @@ export function hostsOf({ scenario }: Supply): Omit<HostSize, 'disk'> {
   return { hosts: hosts.length, cores: least('cores'), memoryGiB: least('memoryBytes') / GIB };
 }
 
-export function estimatedPlan({ range }: Question, estimate: CapacityEstimate): UntriedPlan {
-  const limit = Math.max(range.low, Math.min(range.high, estimate.limit));
+export function estimatedPlan({ range }: Question, estimate: CapacityEstimate): Planned {
+  const limit = inRange(range, estimate.limit);
   const value = Math.min(limit, estimate.largest(holds));
   const { supply } = estimate.growth;
   return {
-    kind: 'untried',
     value: value > 0 ? value : null,
     limit,
     descending: false,
     supply,
     estimate,
+    attempts: [],
   };
 }
 
@@ -109,21 +102,22 @@ function passesFrom(question: Question, { capacity, judged }: Searched): number 
 /**
  * With an estimate, the plan is the last value at which every limit holds. If the runs failed where
  * no limit was near, latency is the limit, and the plan stays below it by the model error. Without
- * an estimate, the use is interpolated between the easiest run and the run at the limit.
+ * an estimate, the use is interpolated between the easiest run and the run at the limit. There is
+ * no plan if no value passes.
  */
 export function plannedValue(
   question: Question,
   supply: Supply,
   searched: Searched,
   estimate?: CapacityEstimate,
-): Planned {
+): Planned | undefined {
   const { range, isClockError } = question;
   const { capacity, judged } = searched;
   const { good, bad, descending } = capacity;
   const at = judged.get(good ?? Number.NaN);
-  if (good === null || at === undefined) return { kind: 'none' };
+  if (good === null || at === undefined) return undefined;
   const from = passesFrom(question, searched);
-  const plan = { kind: 'untried', limit: good, descending, supply, from } as const;
+  const plan = { limit: good, descending, supply, from, attempts: [] };
   const proven = (value: number): number | null => (value > 0 ? Math.max(from ?? 0, value) : null);
   // The margin covers errors in costs. The tolerances of clocks are constants of the real code.
   if (isClockError) return { ...plan, value: withKnownDigits(range, good, descending) };
@@ -146,10 +140,9 @@ export function plannedValue(
     };
   });
   const isMemoryBound = (judged.get(bad ?? Number.NaN)?.oomKilled ?? '') !== '';
-  const margin = { limit, easiest, descending, isMemoryBound, includesMargin: true };
   const near = (judged.get(bad ?? good) ?? at).scenario;
   const latencyFactor = question.isStorage ? latencyError(near).margin : undefined;
-  const value = valueWithMargin({ ...margin, latencyFactor, osShare: () => 0 });
+  const value = valueWithMargin({ limit, easiest, descending, isMemoryBound, latencyFactor });
   return { ...plan, value: proven(withKnownDigits(range, round(value ?? 0), descending)) };
 }
 
@@ -165,7 +158,7 @@ export async function confirmedPlan(
   const { range, scenarioAt } = question;
   const skipsDrills = question.isStorage && given.failover !== 'simulate';
   const options: PlannerOptions = skipsDrills ? { ...given, failover: 'estimate' } : given;
-  if (start.kind !== 'untried' || question.isClockError) return start;
+  if (question.isClockError) return start;
   const { value: first, descending, estimate, supply } = start;
   const { scenario: today, managed } = supply;
   if (first === null || today.kubernetes === null || (hasFaults(today) && !managed)) return start;
@@ -173,13 +166,12 @@ export async function confirmedPlan(
   if (isOpenEnded(today)) return start;
   if (managed && estimate && estimate.demandAt(first).pods > CONFIRMED_PODS_MAX) return start;
   // Outside its range a field may be invalid, so the end of the range stands in for it.
-  const inRange = (value: number): number =>
-    estimate ? value : Math.max(range.low, Math.min(range.high, value));
+  const valid = (value: number): number => (estimate ? value : inRange(range, value));
   const supplyAt = (value: number): Supply =>
-    estimate?.growth.supply ?? { ...supply, scenario: scenarioAt(inRange(value)) };
+    estimate?.growth.supply ?? { ...supply, scenario: scenarioAt(valid(value)) };
   const attempt = async (value: number): Promise<PlanOutcome> => {
     const on = supplyAt(value);
-    const whole = (set: readonly string[]) => scenarioAt(inRange(value), set);
+    const whole = (set: readonly string[]) => scenarioAt(valid(value), set);
     const recoverySeconds = (demand: ClusterDemand): number =>
       peakOn(demand, on).recoverySeconds(hostsOf(on).cores);
     const demand = estimate?.demandAt(value);
@@ -208,10 +200,10 @@ export async function confirmedPlan(
       ? rounded(range, plan * STEP, Math.ceil)
       : rounded(range, plan / STEP);
     const next = estimate ? easier : withKnownDigits(range, easier, descending);
-    const isNew = next > 0 && next >= (start.from ?? 0) && inRange(next) !== inRange(plan);
+    const isNew = next > 0 && next >= (start.from ?? 0) && valid(next) !== valid(plan);
     return isNew && (verdict === 'bad' || overruling) ? [next] : [];
   });
   const last = attempts[attempts.length - 1];
   const value = last.verdict === 'bad' || last.overruling ? null : last.plan;
-  return { ...start, kind: 'tried', value, supply: supplyAt(last.plan), attempts };
+  return { ...start, value, supply: supplyAt(last.plan), attempts };
 }

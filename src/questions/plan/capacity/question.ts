@@ -13,6 +13,8 @@ import { clockErrors } from '../../../run/setup/clock-errors.ts';
 import { isOpenEnded } from '../../../scenario/derived/open-ended.ts';
 import { GROW_PATH, growthMax } from '../../../scenario/kubernetes/grow.ts';
 import { type Range, readRange, valueText } from '../../../scenario/syntax/range.ts';
+import type { PlanGrounds, PlanNote } from '../cautions.ts';
+import { notesOn } from '../cautions.ts';
 import { forPlanning, impliedUptime } from '../demand/estimate.ts';
 import { type ImpliedContents, impliedContents, withContents } from '../demand/implied-contents.ts';
 import { workloadSettings } from '../demand/scale-load.ts';
@@ -26,11 +28,11 @@ export interface Question {
   readonly also: string;
   readonly scenarioAt: (value: number, set?: readonly string[]) => Scenario;
   /** The settings that every run of the search adds to the scenario as written. */
-  readonly assumes?: readonly string[];
+  readonly assumes: readonly string[];
   /** Search tolerance, as a fraction of the value. */
   readonly tolerance: number;
   /** The user has asked for no precision, so a value near the limit gets no further seeds. */
-  readonly isCoarse?: boolean;
+  readonly isCoarse: boolean;
   /** Number of samples of the model constants. */
   readonly uncertainty: number;
   readonly samplesAlways?: boolean;
@@ -38,11 +40,11 @@ export interface Question {
   readonly scaleWorkload: boolean;
   readonly contents?: ImpliedContents;
   /** True if the values are the p99 of a disk whose fsyncs vary as those of a real one. */
-  readonly isFsyncP99?: boolean;
+  readonly isFsyncP99: boolean;
   /** True if the field changes only a clock. Its limit does not depend on any cost. */
-  readonly isClockError?: boolean;
+  readonly isClockError: boolean;
   /** True if the field is of etcd's disks or of the network, and the scenario has no faults. */
-  readonly isStorage?: boolean;
+  readonly isStorage: boolean;
   /** The fault of a second search, for recovery. `scenarioAt` does not have it. */
   readonly fault?: Fault;
 }
@@ -123,7 +125,7 @@ function alsoValues(text: string | undefined): string[] {
 }
 
 /** The scenario whose pods and churn follow the varied node count; null if they stay as written. */
-function scaledFrom(
+function scaledBase(
   read: ReadScenario,
   path: string,
   isAsked: boolean | undefined,
@@ -183,7 +185,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
   const assumes = [...slos, ...impliedUptime(today), ...(contents?.set ?? [])];
   return alsoValues(query.varyAlso).map((also) => {
     const second = also === '' ? [] : [also];
-    const base = scaledFrom((set) => read([...second, ...set]), path, query.scaleWorkload);
+    const base = scaledBase((set) => read([...second, ...set]), path, query.scaleWorkload);
     const scenarioAt = (value: number, more: readonly string[] = []): Scenario => {
       const own = `${path}=${isFsyncP99 ? P99_PREFIX : ''}${valueText(range, value)}`;
       const set = [...slos, ...second, own, ...more];
@@ -213,4 +215,17 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
       fault,
     };
   });
+}
+
+/** The notes on `scenario`, without those that the varied field answers. */
+export function notesAt(
+  question: Question,
+  scenario: Scenario,
+  own: readonly string[],
+  grounds: PlanGrounds,
+): PlanNote[] {
+  // The searched disk is no real one that the user could measure.
+  if (question.isFsyncP99) return notesOn(scenario, own, grounds, ['unknown-stalls']);
+  // The load has grown with the nodes, unless the user chose otherwise.
+  return notesOn(scenario, own, grounds, isNodeCount(question.path) ? ['nodes-without-load'] : []);
 }

@@ -21,7 +21,7 @@ export interface RecoveryLimit {
   readonly good: string;
   readonly bad: string;
   /** The runs had CPU costs this many times as high, as a margin for the model's error. */
-  readonly cpuFactor?: number;
+  readonly cpuFactor: number;
   readonly atGood?: Recovery;
   readonly atBad?: Recovery;
   /** Loads without a timeout or retries, which make the limit optimistic. */

@@ -1,55 +1,52 @@
-/** The fields of a `CapacityAnswer` that describe the runs of a search. */
+/** The answer of `capacity` from the runs of a search. */
 
 import { NS_PER_S } from '../../../../engine/core/index.ts';
+import { quantile, splitStalls } from '../../../../engine/dist/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
 import { clusterSize } from '../../../analyze/cluster/cluster-size.ts';
-import { isNodeCount } from '../../../analyze/cluster/node-count.ts';
+import type { ManagedProvider } from '../../../analyze/cluster/providers/managed.ts';
+import type { StoreForecast } from '../../../analyze/cluster/store-forecast.ts';
+import { addedFigures } from '../../../analyze/figures/added-figures.ts';
 import { variedTopics } from '../../../analyze/notes/answer-facts.ts';
-import { bottlenecksOf, type Headroom, headroomOf } from '../../../analyze/verdicts/headroom.ts';
+import { headroomOf } from '../../../analyze/verdicts/headroom.ts';
 import { missingPods } from '../../../analyze/verdicts/point-verdict.ts';
 import { isMiss } from '../../../analyze/verdicts/verdict-order.ts';
 import type { Judged } from '../../../assess/judge.ts';
+import { memberDisks } from '../../../scenario/resolve/disks.ts';
 import { valueText } from '../../../scenario/syntax/range.ts';
-import { type Notes, notesOn, type PlanGrounds, when } from '../cautions.ts';
+import type { PlanNote } from '../cautions.ts';
+import { remark, warning, when } from '../cautions.ts';
+import { cronJobsOf } from '../demand/cron-bursts.ts';
+import type { Decline } from '../demand/declines.ts';
+import { isDecline } from '../demand/declines.ts';
+import { demandOf } from '../demand/demand.ts';
+import { ESTIMATE_ERROR } from '../demand/error.ts';
 import { forecastOf } from '../demand/forecast.ts';
 import { growthAfter } from '../demand/scale-load.ts';
+import type { Supply } from '../limits/growth.ts';
+import { configuredLimits, holds } from '../limits/limits.ts';
 import { latencyError } from '../limits/margin.ts';
-import { limitingCause, rankedLimits } from './bottleneck.ts';
+import { storeOn } from '../limits/store.ts';
+import { bottlenecksAt, isConstant, limitingCause, rankedLimits } from './bottleneck.ts';
+import { CapacityEstimate } from './estimate.ts';
+import { estimatedStore, textIn } from './estimated.ts';
 import type { ConstantsInterval, Searched } from './interval.ts';
+import type { Planned } from './plan.ts';
+import { peakIn } from './plan.ts';
 import type { Question } from './question.ts';
-import type { CapacityAnswer, CapacityRow } from './result.ts';
+import { growsCluster, notesAt } from './question.ts';
+import { describedPlan, plannedInRange, recommendation } from './recommendation.ts';
+import type { FailingValue, SearchedCapacity } from './result.ts';
 import { undecidedOf } from './search.ts';
 
-/** The most utilized resource of each kind just below or above the limit, highest first. */
-function bottlenecksAt(good: Judged | undefined, bad: Judged | undefined): Headroom[] {
-  const of = (side: Judged | undefined): Headroom[] =>
-    side === undefined ? [] : bottlenecksOf(side.summary, side.scenario);
-  // After an OOM kill the other resources show the restart, not the load.
-  const killed = bad !== undefined && bad.oomKilled !== '';
-  const all = killed
-    ? of(good ?? bad)
-    : [...of(good), ...of(bad).map((one) => ({ ...one, used: Math.min(1, one.used) }))];
-  // Of several full resources, the one that was already full below the limit stays first.
-  const first = ({ kind }: Headroom): number => (killed && kind === 'memory' ? 1 : 0);
-  all.sort((a, b) => first(b) - first(a) || b.used - a.used);
-  return all.filter(({ kind }, i) => all.findIndex((other) => other.kind === kind) === i);
-}
-
-/** Utilization counts as constant if it grows by less than this up to the limit. */
-const GROWTH_MIN = 0.02;
-/** Between values that differ by a smaller share, even a growing utilization looks constant. */
-const SPREAD_MIN = 0.2;
-
-/** Whether utilization ignores the parameter, like a slow disk when round-trip time is varied. */
-function isConstant(fullest: Headroom | undefined, { capacity, judged }: Searched): boolean {
-  const { good, descending } = capacity;
-  if (fullest === undefined || good === null) return false;
-  const [easiest, at] = [...judged][descending ? judged.size - 1 : 0];
-  if (Math.abs(good - easiest) <= SPREAD_MIN * Math.max(good, easiest)) return false;
-  const before = bottlenecksOf(at.summary, at.scenario).find(
-    ({ kind, name }) => kind === fullest.kind && name === fullest.name,
-  );
-  return before !== undefined && fullest.used - before.used < GROWTH_MIN;
+/** What all runs for one question have shown. */
+export interface Search extends Pick<SearchedCapacity, 'ladder' | 'conditions'> {
+  readonly searched: Searched;
+  readonly interval: ConstantsInterval;
+  readonly estimate: CapacityEstimate | Decline;
+  readonly planned: Planned | undefined;
+  readonly supply: Supply;
+  readonly ignoredProvider: ManagedProvider | undefined;
 }
 
 const ONE_SIDE = 'A search finds one limit. Search the values below and above 0 separately.';
@@ -59,19 +56,7 @@ const CLOCK_SCOPE =
 /** No resource decides how much clock error a cluster tolerates. */
 const CLOCK_LIMIT = { bottleneck: 'cluster (clock)', next: '', bottlenecks: [] };
 
-export function notesAt(
-  question: Question,
-  scenario: Scenario,
-  own: readonly string[],
-  grounds: PlanGrounds,
-): Notes {
-  // The searched disk is no real one that the user could measure.
-  if (question.isFsyncP99) return notesOn(scenario, own, grounds, ['unknown-stalls']);
-  // The load has grown with the nodes, unless the user chose otherwise.
-  return notesOn(scenario, own, grounds, isNodeCount(question.path) ? ['nodes-without-load'] : []);
-}
-
-function searchNotes(question: Question, searched: Searched, sampled: boolean): Notes {
+function searchNotes(question: Question, searched: Searched, sampled: boolean): PlanNote[] {
   const { path, range, uncertainty, tolerance, scenarioAt } = question;
   const { good, bad, descending } = searched.capacity;
   const atGood = searched.judged.get(good ?? Number.NaN);
@@ -100,75 +85,135 @@ function searchNotes(question: Question, searched: Searched, sampled: boolean): 
       ? []
       : [`A smaller value fails too: ${valueText(range, lower)}.`]),
   ];
-  const { cautions, warnings } = notesAt(question, atGood.scenario, own, grounds);
   const noInterval =
     'No interval over the model constants was computed; --search bisect does that.';
-  return { warnings, cautions: [...cautions, ...when(uncertainty > 0 && !sampled, noInterval)] };
+  return [
+    ...notesAt(question, atGood.scenario, own, grounds),
+    ...when(uncertainty > 0 && !sampled, remark(noInterval)),
+  ];
 }
 
-export function described(
-  question: Question,
-  searched: Searched,
-  { limits, decidedBy }: ConstantsInterval,
-): CapacityAnswer & Notes {
-  const { path, range, also } = question;
-  const { capacity, judged } = searched;
+function failingValue({ summary, oomKilled, variant }: Judged): FailingValue {
+  return {
+    thresholds: summary.thresholds.filter(({ verdict }) =>
+      ['fail', 'overloaded'].includes(verdict),
+    ),
+    missingPods: missingPods(summary),
+    oomKilled,
+    diagnosis: summary.diagnosis,
+    when: variant?.when,
+  };
+}
+
+/** The ends of the search, and their range over the samples of the constants. */
+function endsOf({ range }: Question, { capacity }: Searched, { limits }: ConstantsInterval) {
   const text = (value: number | null): string => (value === null ? '' : valueText(range, value));
-  const [atGood, atBad] = [capacity.good, capacity.bad].map((at) => judged.get(at ?? Number.NaN));
   // The registered constants are a possible set too, so the interval includes their limit.
   const all = limits.length === 0 ? [] : [...limits, capacity];
-  const goods = all.flatMap(({ good }) => (good === null ? [] : [good]));
-  const ends = [...goods, ...all.flatMap(({ bad }) => (bad === null ? [] : [bad]))];
-  const failure = { diagnosis: atBad?.summary.diagnosis, oomKilled: atBad?.oomKilled ?? '' };
-  const fullest = bottlenecksAt(atGood, atBad);
-  const { bottleneck, next, bottlenecks } = question.isClockError
-    ? CLOCK_LIMIT
-    : rankedLimits(limitingCause(failure), fullest);
-  const row: CapacityRow = {
-    also,
-    path,
+  const goods = all.flatMap(({ good }) => good ?? []);
+  const ends = [...goods, ...all.flatMap(({ bad }) => bad ?? [])];
+  return {
     good: text(capacity.good),
     bad: text(capacity.bad),
     low: goods.length < all.length || goods.length === 0 ? '' : text(Math.min(...goods)),
     high: ends.length === 0 ? '' : text(Math.max(...ends)),
     samples: limits.length,
-    bottleneck,
-    next,
-    decidedBy: decidedBy?.name ?? '',
+    samplesWithout: limits.length - goods.length,
   };
+}
+
+function fsyncOf(scenario: Scenario): SearchedCapacity['fsync'] {
+  const [{ fsync }] = memberDisks(scenario, 'walDisk');
+  const { body } = splitStalls(fsync);
+  const [medianSeconds, p99Seconds] = [0.5, 0.99].map((rank) => quantile(body, rank) / NS_PER_S);
+  return { p99Seconds, medianSeconds };
+}
+
+function storeAt(value: number, scenario: Scenario, search: Search): StoreForecast | undefined {
+  const { searched, estimate, supply } = search;
+  if (!isDecline(estimate)) return estimatedStore(estimate, value, scenario);
+  const [[at, nearest]] = [...searched.judged].sort(
+    ([a], [b]) => Math.abs(a - value) - Math.abs(b - value),
+  );
+  const demand = { ...demandOf(nearest), ...(at !== value && { databaseBytes: 0 }) };
+  return storeOn(demand, { ...supply, scenario });
+}
+
+function againstEstimate(
+  question: Question,
+  { estimate, searched }: Search,
+): Pick<SearchedCapacity, 'estimate' | 'declined'> {
+  if (isDecline(estimate)) return growsCluster(question) ? { declined: estimate } : {};
+  const limit = Math.min(question.range.high, estimate.limit);
+  const error = Math.abs(limit / (searched.capacity.good ?? Number.NaN) - 1);
+  const agrees = error <= question.tolerance + ESTIMATE_ERROR.memory;
+  return { estimate: { value: textIn(question, limit), agrees } };
+}
+
+export function searchedCapacity(question: Question, search: Search): SearchedCapacity {
+  const { path, range, also, scenarioAt, contents, isClockError } = question;
+  const { searched, interval, planned, supply, ignoredProvider, ladder, conditions } = search;
+  const { good, bad, descending } = searched.capacity;
+  const [atGood, atBad] = [good, bad].map((at) => searched.judged.get(at ?? Number.NaN));
   const undecided = undecidedOf(searched);
-  const open = atGood === undefined ? (undecided[0]?.summary.thresholds ?? []) : [];
-  const { good, bad } = capacity;
-  const failing = ['fail', 'overloaded'];
-  const shown = atGood ?? atBad ?? undecided[0];
+  const atLimit = atGood ?? atBad;
+  const shown = atLimit ?? undecided.at(0);
+  const failing = atBad && failingValue(atBad);
+  const { bottlenecks, ...named } = isClockError
+    ? CLOCK_LIMIT
+    : rankedLimits(limitingCause(failing), bottlenecksAt(atGood, atBad));
+  const { samplesWithout, ...ends } = endsOf(question, searched, interval);
+  const row = { also, path, ...ends, ...named, decidedBy: interval.decidedBy?.name ?? '' };
+  const verdict =
+    good !== null ? 'good' : bad === null || undecided.length > 0 ? 'undecided' : 'bad';
+  const settings =
+    atLimit && configuredLimits(demandOf(atLimit), peakIn(atLimit, supply), atLimit.scenario);
+  const open = atGood ? [] : (undecided[0]?.summary.thresholds ?? []);
+  const atPlan = plannedInRange(question, planned);
+  const plannedScenario = scenarioAt(atPlan);
+  const ofDisk = Math.max(range.low, planned?.value ?? good ?? bad ?? range.low);
+  const ignored = `The scenario's hosts were used: ${ignoredProvider}'s limits apply only to growth.`;
   return {
     row,
-    verdict: good !== null ? 'good' : bad === null || undecided.length > 0 ? 'undecided' : 'bad',
-    ...failure,
-    assumes: [...(question.assumes ?? []), ...(atBad?.variant?.set ?? [])],
-    failsWhen: atBad?.variant?.when,
-    cluster: shown && clusterSize(shown.scenario),
-    thenGrownBy: shown && growthAfter(row.path, shown.scenario),
-    causes: atGood?.summary.causes,
-    forecast: atGood && forecastOf(atGood.summary, atGood.scenario),
-    descending: capacity.descending !== (range.isNegated === true),
-    ...(question.isClockError && { isClockError: true }),
-    ...(question.isStorage && shown && { realLatency: latencyError((atBad ?? shown).scenario) }),
-    undecided: undecided.length,
-    samplesWithout: limits.length - goods.length,
-    ends: (atBad?.summary.thresholds ?? []).filter(({ verdict }) => failing.includes(verdict)),
-    missingPods: atBad === undefined ? 0 : missingPods(atBad.summary),
-    margins: atGood?.summary.thresholds ?? [],
-    headroom: atGood === undefined ? [] : headroomOf(atGood.summary, atGood.scenario),
-    decidedBy,
-    bottlenecks,
-    fullestIsConstant: isConstant(bottlenecks[0], searched),
-    open: open.filter(({ verdict }) => isMiss(verdict)),
-    evidence: atGood && {
+    verdict,
+    isEstimate: false,
+    ...recommendation(question, planned, { verdict, row }),
+    plan: planned && describedPlan(question, planned),
+    lowest: valueText(range, range.low),
+    descending: descending !== (range.isNegated === true),
+    passing: atGood && {
+      thresholds: atGood.summary.thresholds,
       seeds: atGood.scenario.replications,
       seconds: atGood.scenario.horizonNs / NS_PER_S,
-      values: judged.size,
+      fullestIsConstant: isConstant(bottlenecks[0], searched),
     },
-    ...searchNotes(question, searched, limits.length > 0),
+    failing,
+    cluster: shown && clusterSize(shown.scenario),
+    thenGrownBy: shown && growthAfter(path, shown.scenario),
+    assumes: [...question.assumes, ...(atBad?.variant?.set ?? [])],
+    values: searched.judged.size,
+    undecided: undecided.length,
+    open: open.filter((threshold) => isMiss(threshold.verdict)),
+    samplesWithout,
+    decidedBy: interval.decidedBy,
+    ...againstEstimate(question, search),
+    headroom: atGood ? headroomOf(atGood.summary, atGood.scenario) : [],
+    bottlenecks,
+    limits: settings?.filter((one) => !holds(one)) ?? [],
+    forecast: atGood ? forecastOf(atGood.summary, atGood.scenario) : [],
+    causes: atGood?.summary.causes ?? [],
+    isClockError,
+    realLatency: question.isStorage ? shown && latencyError((atBad ?? shown).scenario) : undefined,
+    fsync: question.isFsyncP99 ? fsyncOf(scenarioAt(ofDisk)) : undefined,
+    ladder,
+    conditions,
+    contents,
+    store: storeAt(atPlan, plannedScenario, search),
+    cronJobs: cronJobsOf(plannedScenario),
+    added: addedFigures(atLimit?.scenario ?? scenarioAt(range.low), atLimit?.runs),
+    notes: [
+      ...when(ignoredProvider, warning(ignored)),
+      ...searchNotes(question, searched, row.samples > 0),
+    ],
   };
 }

@@ -1,9 +1,11 @@
 /** capacity.csv: the capacity at each value of the second parameter, with both of its intervals. */
 
 import { column, type ResultTable } from '../../../output/csv.ts';
-import type { CapacityRow } from './result.ts';
+import type { CsvFile } from '../../../output/csv-files.ts';
+import { csvFile } from '../../../output/csv-files.ts';
+import type { CapacityRow, FoundCapacity } from './result.ts';
 
-export const capacityTable: ResultTable<CapacityRow> = {
+const capacityTable: ResultTable<CapacityRow> = {
   file: 'capacity.csv',
   description:
     'Written by `wavetank capacity`: the largest parameter value at which all thresholds ' +
@@ -48,3 +50,7 @@ export const capacityTable: ResultTable<CapacityRow> = {
     ),
   ],
 };
+
+export function capacityFile(answers: readonly FoundCapacity[]): CsvFile {
+  return csvFile(capacityTable, () => answers.map(({ row }) => row));
+}

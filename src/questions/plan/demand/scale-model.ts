@@ -294,3 +294,8 @@ export function demandAt(model: ScaleModel, nodes: number): ClusterDemand {
     disk: scaling.disk(),
   };
 }
+
+/** The node counts of the two small runs. */
+export function scaledFrom({ small, large }: ScaleModel): number[] {
+  return [small.nodes, large.nodes];
+}

@@ -23,7 +23,7 @@ export interface GrowthCurve {
     readonly peakMemory: number;
   }[];
   /** For each of `points`, the use with margin and headroom as a share of a limit. */
-  readonly limits?: readonly (Pick<PlanLimit, 'kind' | 'name'> & { readonly shares: number[] })[];
+  readonly limits: readonly (Pick<PlanLimit, 'kind' | 'name'> & { readonly shares: number[] })[];
   /** Node counts to mark, such as the limit. */
   readonly marks: readonly {
     readonly label: string;

@@ -35,9 +35,8 @@ export interface ManagedPlan {
   readonly provider: ManagedProvider;
   readonly tier: string;
   readonly note?: string;
-  /** False if the cluster exceeds this tier. Unless a tier was given, it is then the largest. */
-  readonly fits: boolean;
-  readonly fit?: Fit;
+  /** Unless a tier was given, one that the cluster exceeds is the largest. */
+  readonly fit: Fit;
   /** A larger tier that has the headroom that this one lacks, or a smaller one that lacks it. */
   readonly alternative?: Pick<ManagedPlan, 'tier' | 'note' | 'fit' | 'limits'>;
   /** Exceeded limits first, and then the fullest. */
@@ -165,16 +164,7 @@ function planOn(
   const unknown = tier.limits.flatMap(({ value, label: name, unit, quantity }) =>
     value === null ? { name, unit, demand: use[quantity] } : [],
   );
-  const fit = fitOf(limits);
-  return {
-    tier: tier.name,
-    note: tier.note,
-    fit,
-    fits: fit !== 'exceeds',
-    limits,
-    unknown,
-    hasGap,
-  };
+  return { tier: tier.name, note: tier.note, fit: fitOf(limits), limits, unknown, hasGap };
 }
 
 /**
@@ -190,11 +180,11 @@ function smallestOf(
   const [plans, bare] = [headroom, 0].map((free) =>
     tiers.map((_, i) => planOn(tiers.slice(i), demand, scenario, free)),
   );
-  const risks = bare.map(({ fits, limits }) =>
-    fits ? limits.filter((limit) => !holds(limit)).length : Infinity,
+  const risks = bare.map(({ fit, limits }) =>
+    fit === 'exceeds' ? Infinity : limits.filter((limit) => !holds(limit)).length,
   );
   const plan = plans[risks.indexOf(Math.min(...risks))];
-  if (!plan.fits) return plans[plans.length - 1];
+  if (plan.fit === 'exceeds') return plans[plans.length - 1];
   const other = plans.find(({ fit }) => fit === (plan.fit === 'tight' ? 'fits' : 'tight'));
   return {
     ...plan,

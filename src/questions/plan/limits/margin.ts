@@ -138,15 +138,15 @@ export interface MarginSummary {
   /** The API server's margin, if it is the wide one. */
   readonly margin?: FleetMargin;
   /** True if `margin` comes from clusters that are all smaller than this one. */
-  readonly isExtrapolated?: boolean;
+  readonly isExtrapolated: boolean;
   /** The cores that `margin` omits, because the nodes have few pods. */
-  readonly omittedCores?: number;
+  readonly omittedCores: number;
   /** The components that have the wide margin. */
-  readonly unmeasured?: readonly ControlPlaneComponent[];
+  readonly unmeasured: readonly ControlPlaneComponent[];
   /** The API servers' hosts have the speed `ordinary`. */
-  readonly hasOrdinaryCpus?: boolean;
+  readonly hasOrdinaryCpus: boolean;
   /** No state of the peak is the return from an outage of all of etcd, when all clients list. */
-  readonly omitsEtcdOutage?: boolean;
+  readonly omitsEtcdOutage: boolean;
 }
 
 export function marginSummary(scenario: Scenario, size: Size): MarginSummary {
@@ -166,6 +166,7 @@ export function marginSummary(scenario: Scenario, size: Size): MarginSummary {
 
 interface UseAt {
   readonly value: number;
+  /** Includes the margin and the operating system. */
   readonly headroom: readonly Headroom[];
 }
 
@@ -177,10 +178,6 @@ interface MarginQuestion {
   /** Larger values are easier, as with cores. */
   readonly descending: boolean;
   readonly isMemoryBound: boolean;
-  /** The share of a host's memory that the operating system takes. */
-  readonly osShare: (host: string) => number;
-  /** The use already includes the margin and the operating system. */
-  readonly includesMargin?: boolean;
   /** The measured error of the latency that sets the limit. */
   readonly latencyFactor?: number;
 }
@@ -191,7 +188,7 @@ interface MarginQuestion {
  * division does not reduce.
  */
 export function valueWithMargin(question: MarginQuestion): number | null {
-  const { limit, easiest, descending, isMemoryBound, osShare, includesMargin } = question;
+  const { limit, easiest, descending, isMemoryBound } = question;
   const factor = isMemoryBound
     ? MODEL_ERROR.memory
     : Math.max(MODEL_ERROR.cpu, question.latencyFactor ?? 1);
@@ -199,13 +196,10 @@ export function valueWithMargin(question: MarginQuestion): number | null {
   let value = limit.value / factor;
   for (const { kind, name, used } of limit.headroom) {
     if (kind !== 'cpu' && kind !== 'memory') continue;
-    const allowed = includesMargin
-      ? 1
-      : (kind === 'cpu' ? 1 : 1 - osShare(name)) / MODEL_ERROR[kind];
     const before = easiest.headroom.find((other) => other.kind === kind && other.name === name);
-    if (used <= allowed || before === undefined) continue;
-    if (before.used >= allowed) return null;
-    const part = (allowed - before.used) / (used - before.used);
+    if (used <= 1 || before === undefined) continue;
+    if (before.used >= 1) return null;
+    const part = (1 - before.used) / (used - before.used);
     value = Math.min(value, easiest.value + part * (limit.value - easiest.value));
   }
   return value;

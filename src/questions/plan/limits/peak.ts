@@ -53,7 +53,7 @@ export interface LikelyLoad {
   readonly low: Load;
   readonly high: Load;
   /** The top of the range in steady state with one host down. The headroom is on top of it. */
-  readonly steadyHigh?: Load;
+  readonly steadyHigh: Load;
 }
 
 interface PlacedDemand {

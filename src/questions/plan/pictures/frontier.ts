@@ -1,26 +1,19 @@
 /** Plots the frontier of `wavetank capacity`: one parameter's limit against a second parameter. */
+
 import { unitPattern } from '../../../../spec/units/index.ts';
 import { axisValues } from '../../../output/html/axis-values.ts';
 import { type ChartPoint, type ChartSeries, lineChart } from '../../../output/html/line-chart.ts';
 import type { Picture } from '../../../output/html/picture.ts';
 import { parseUnitValue } from '../../../scenario/syntax/range.ts';
-
-/** A row of capacity.csv. Values include their units; '' = no value. */
-export interface FrontierRow {
-  /** `path=value` of the second parameter. */
-  readonly also: string;
-  readonly path: string;
-  readonly good: string;
-  readonly bad: string;
-  readonly low: string;
-  readonly high: string;
-}
+import type { CapacityRow, FoundCapacity } from '../capacity/result.ts';
 
 /**
  * Draws the capacity frontier. A row without a passing value is marked at `lowest`, the first value
  * tried. Null with fewer than two rows, or if a value is not numeric.
  */
-export function frontierPicture(rows: readonly FrontierRow[], lowest: string): Picture | null {
+export function frontierPicture(answers: readonly FoundCapacity[]): Picture | null {
+  const rows = answers.map(({ row }) => row);
+  const [{ lowest }] = answers;
   const splits = rows.map(({ also }) => also.split(/=(.*)/s));
   const places = axisValues(splits.map(([, value]) => value ?? ''));
   const texts = rows.flatMap(({ good, low, high }) => {
@@ -37,7 +30,7 @@ export function frontierPicture(rows: readonly FrontierRow[], lowest: string): P
     return { row, point: row.low === '' ? { x, y } : { x, y, low, high } };
   });
   points.sort((a, b) => a.point.x - b.point.x);
-  const marks = (name: string, holds: (row: FrontierRow) => boolean): ChartSeries[] => {
+  const marks = (name: string, holds: (row: CapacityRow) => boolean): ChartSeries[] => {
     const found = points.filter(({ row }) => row.good === '' && holds(row));
     const at = found.map(({ point: { x, y } }): ChartPoint => ({ x, y }));
     return found.length === 0 ? [] : [{ name, points: at, scattered: true }];

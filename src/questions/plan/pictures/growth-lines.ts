@@ -1,5 +1,6 @@
 /** Chooses the curves of the growth chart, for its SVG and its text form. */
 
+import type { StoreForecast } from '../../../analyze/cluster/store-forecast.ts';
 import { grouped } from '../../../output/cluster-lines.ts';
 import type { GrowthCurve } from '../limits/growth.ts';
 import type { ManagedPlan } from '../limits/managed.ts';
@@ -14,28 +15,26 @@ export interface GrowthLine {
 }
 
 export interface GrowthLines {
-  readonly axis: string;
   readonly nodes: readonly number[];
   readonly lines: readonly GrowthLine[];
-  /** The name of the 100 % line. Absent if the curves exclude the margin. */
-  readonly ceiling?: string;
+  /** The name of the 100 % line. */
+  readonly ceiling: string;
   /** The name of the `simulated` values. */
   readonly reference: string;
-  /** Higher shares are not drawn. */
-  readonly top: number;
   readonly marks: GrowthCurve['marks'];
 }
 
 export interface GrowthAnswer {
   readonly growth?: GrowthCurve;
   readonly managed?: ManagedPlan;
-  /** Only `capacity` has a row. `also` is the `path=value` of a second parameter, or ''. */
-  readonly row?: { readonly also: string };
+  readonly store?: StoreForecast;
+  /** Only for `capacity`: the `path=value` of a second parameter, or ''. */
+  readonly also?: string;
 }
 
-type Limits = NonNullable<GrowthCurve['limits']>;
+type Limits = GrowthCurve['limits'];
 
-const TOP = 1.5;
+export const GROWTH_AXIS = 'use with margin and headroom, estimated';
 /** A limit whose share stays below this is left out. */
 const NEAR = 0.8;
 const LINES_MIN = 2;
@@ -58,7 +57,7 @@ function nearest(limits: Limits, least: number, most: number): Limits {
     .map(({ limit }) => limit);
 }
 
-function hostLines({ points }: GrowthCurve, limits: Limits, withSettings: boolean) {
+function hostLines({ points, limits }: GrowthCurve, withSettings: boolean) {
   // The hosts come before the container limits of the same kind.
   const [cpu, memory] = ['cpu', 'memory'].map((kind) => limits.find((one) => one.kind === kind)!);
   const rest = limits.filter((one) => one !== cpu && one !== memory);
@@ -89,23 +88,11 @@ function publishedLines(limits: Limits, managed: ManagedPlan | undefined) {
   return { lines, ceiling, reference: 'simulated use' };
 }
 
-export function growthLines(curve: GrowthCurve, { managed, row }: GrowthAnswer): GrowthLines {
-  const { points, marks, limits = [] } = curve;
-  const nodes = points.map((point) => point.nodes);
-  if (limits.length > 0) {
-    // `size` raises a setting that is reached, so only `capacity` is limited by settings.
-    const drawn = limits.some(({ kind }) => kind === 'published')
-      ? publishedLines(limits, managed)
-      : hostLines(curve, limits, row !== undefined);
-    return { axis: 'use with margin and headroom, estimated', nodes, marks, top: TOP, ...drawn };
-  }
-  // A stored answer of an earlier version has no limits.
-  const of = (field: keyof GrowthCurve['points'][number]) => points.map((point) => point[field]);
-  const lines = [
-    { name: 'CPU', shares: of('peakCpu'), simulated: of('cpu') },
-    { name: 'memory', shares: of('peakMemory'), simulated: of('memory') },
-  ];
-  const most = Math.max(...lines.flatMap(({ shares, simulated }) => [...shares, ...simulated]));
-  const axis = 'peak use of the busiest host, estimated, without the margin';
-  return { axis, nodes, marks, lines, top: Math.ceil(10 * most) / 10, reference: 'steady use' };
+export function growthLines(curve: GrowthCurve, { managed, also }: GrowthAnswer): GrowthLines {
+  const { points, marks, limits } = curve;
+  // `size` raises a setting that is reached, so only `capacity` is limited by settings.
+  const drawn = limits.some(({ kind }) => kind === 'published')
+    ? publishedLines(limits, managed)
+    : hostLines(curve, also !== undefined);
+  return { nodes: points.map((point) => point.nodes), marks, ...drawn };
 }

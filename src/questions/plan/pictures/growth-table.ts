@@ -1,12 +1,13 @@
 /** The growth chart for a terminal. Several curves in one text plot cannot be told apart. */
+
 import { grouped } from '../../../output/cluster-lines.ts';
-import { type GrowthLines, markText } from './growth-lines.ts';
+import { GROWTH_AXIS, type GrowthLines, markText } from './growth-lines.ts';
 
 const COLUMNS = 6;
 const WIDTH = 8;
 
 export function growthTable(chart: GrowthLines): string[] {
-  const { axis, nodes, lines, marks, ceiling, reference } = chart;
+  const { nodes, lines, marks, ceiling, reference } = chart;
   const step = Math.ceil(nodes.length / (COLUMNS + 1));
   const shown = (values: readonly number[]): number[] =>
     values.filter((_, i) => (nodes.length - 1 - i) % step === 0).slice(-COLUMNS);
@@ -23,7 +24,7 @@ export function growthTable(chart: GrowthLines): string[] {
   ];
   const nameWidth = Math.max(...rows.map(([name]) => name.length));
   return [
-    `${axis}${ceiling === undefined ? '' : `; 100 % = ${ceiling}`}`,
+    `${GROWTH_AXIS}; 100 % = ${ceiling}`,
     ...rows.map(([name, ...cells]) =>
       [name.padEnd(nameWidth), ...cells.map((cell) => cell.padStart(WIDTH))].join(' '),
     ),

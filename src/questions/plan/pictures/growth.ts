@@ -1,15 +1,24 @@
 /** Charts use against the node count, for `size`, `capacity` and the sizing view. */
-import type { StoreForecast } from '../../../analyze/cluster/store-forecast.ts';
+
 import { type Section, section, textPlot } from '../../../output/answer.ts';
 import { grouped } from '../../../output/cluster-lines.ts';
 import { type ChartPoint, lineChart } from '../../../output/html/line-chart.ts';
 import type { Picture } from '../../../output/html/picture.ts';
 import { storePictures } from '../../../output/html/store-chart.ts';
-import { type GrowthAnswer, type GrowthLines, growthLines, markText } from './growth-lines.ts';
+import {
+  GROWTH_AXIS,
+  type GrowthAnswer,
+  type GrowthLines,
+  growthLines,
+  markText,
+} from './growth-lines.ts';
 import { growthTable } from './growth-table.ts';
 
+/** Higher shares are not drawn. */
+const TOP = 1.5;
+
 function growthPicture(growth: GrowthLines, id: string, title: string): Picture {
-  const { axis, nodes, lines, marks, ceiling, reference, top } = growth;
+  const { nodes, lines, marks, ceiling, reference } = growth;
   const to = nodes[nodes.length - 1];
   const textOf = (count: number): string => grouped(`${count}`);
   // Every second point, counted from the last, leaves room for the markers.
@@ -22,13 +31,13 @@ function growthPicture(growth: GrowthLines, id: string, title: string): Picture 
     id,
     title,
     x: { label: 'nodes', kind: 'linear', unit: '1', from: 0, to, textOf },
-    y: { label: axis, kind: 'linear', unit: 'ratio', to: top },
+    y: { label: GROWTH_AXIS, kind: 'linear', unit: 'ratio', to: TOP },
     series: [
       ...lines.map(({ name, shares }) => ({ name, points: pointsOf(shares) })),
       ...references,
     ],
     note: references.length > 0 ? `dotted: ${reference}` : undefined,
-    limits: ceiling === undefined ? [] : [{ label: ceiling, y: 1, fromX: 0, toX: to }],
+    limits: [{ label: ceiling, y: 1, fromX: 0, toX: to }],
     marks: marks.map((mark) => ({
       label: markText(mark),
       x: mark.nodes,
@@ -41,7 +50,7 @@ function growthPicture(growth: GrowthLines, id: string, title: string): Picture 
 /** One chart for each answer that has a curve. Their ids are growth, growth-2 and so on. */
 function usePictures(answers: readonly GrowthAnswer[]): Picture[] {
   return answers
-    .flatMap((one) => (one.growth ? { lines: growthLines(one.growth, one), ...one.row } : []))
+    .flatMap((one) => (one.growth ? { lines: growthLines(one.growth, one), also: one.also } : []))
     .map(({ lines, also }, i) =>
       growthPicture(
         lines,
@@ -52,9 +61,7 @@ function usePictures(answers: readonly GrowthAnswer[]): Picture[] {
 }
 
 /** The charts of use, and then those of the database. */
-export function growthPictures(
-  answers: readonly (GrowthAnswer & { readonly store?: StoreForecast })[],
-): Picture[] {
+export function growthPictures(answers: readonly GrowthAnswer[]): Picture[] {
   const stores = answers.flatMap(({ store }, i) =>
     storePictures(store, answers.length > 1 ? `plan ${i + 1}` : ''),
   );

@@ -5,9 +5,9 @@
 
 import { type Child, el, fragment } from '../../../output/html/markup.ts';
 import type { Picture, PictureTable } from '../../../output/html/picture.ts';
-import type { SizeAnswer } from '../capacity/result.ts';
 import type { PlanLimit } from '../limits/limits.ts';
 import { GIB } from '../limits/margin.ts';
+import type { SizeResult } from '../size/result.ts';
 import { hostsTable } from '../size/text/screen.ts';
 import { amountText, numberText, publishedTable, unbounded } from '../text/plan-text.ts';
 
@@ -27,9 +27,8 @@ const GAP = 8;
 const MARGIN_OPACITY = 0.35;
 
 /** In the order of the table's rows. */
-function amountsOf({ managed, plan, size }: SizeAnswer): readonly Amounts[] {
+function amountsOf({ managed, plan, size }: SizeResult): readonly Amounts[] {
   if (managed !== undefined) return managed.limits;
-  if (plan === undefined) return [];
   return [
     { demand: plan.peak.cores, withMargin: plan.needed.cores, value: size.cores },
     { demand: plan.peak.bytes, withMargin: plan.needed.bytes, value: size.memoryGiB * GIB },
@@ -37,9 +36,9 @@ function amountsOf({ managed, plan, size }: SizeAnswer): readonly Amounts[] {
 }
 
 /** The console's table, and a row for each use whose limit is unknown. */
-function tableOf({ managed, plan, size, store }: SizeAnswer): PictureTable | undefined {
-  const table = managed ? publishedTable(managed) : plan && hostsTable(plan, size);
-  if (table === undefined || store?.full?.isPiledUp) return undefined;
+function tableOf(answer: SizeResult): PictureTable {
+  const { managed } = answer;
+  const table = managed ? publishedTable(managed) : hostsTable(answer);
   const open = (managed ? unbounded(managed) : []).map(({ name, unit, demand }) => [
     name,
     amountText(demand, { unit }),
@@ -71,7 +70,7 @@ function keyOf(heads: readonly string[]): Child {
   ]);
 }
 
-function usePicture(answer: SizeAnswer, table: PictureTable, id: string, title: string): Picture {
+function usePicture(answer: SizeResult, table: PictureTable, id: string, title: string): Picture {
   const all = amountsOf(answer);
   const most = Math.max(1, ...all.map(({ withMargin, value }) => withMargin / value));
   const height = answer.managed ? BAR_HEIGHTS.published : BAR_HEIGHTS.hosts;
@@ -113,13 +112,12 @@ function usePicture(answer: SizeAnswer, table: PictureTable, id: string, title: 
 }
 
 /** One picture for each answer that has a plan. Their ids are use, use-2 and so on. */
-export function useBars(answers: readonly SizeAnswer[]): Picture[] {
+export function useBars(answers: readonly SizeResult[]): Picture[] {
   return answers.flatMap((answer, i) => {
-    const table = tableOf(answer);
-    if (table === undefined) return [];
+    if (answer.store?.full?.isPiledUp) return [];
     const { managed, cluster } = answer;
     const at = answers.length > 1 && cluster ? ` at ${numberText(cluster.nodes)} nodes` : '';
     const title = `Use, margin and ${managed ? 'published limits' : 'host'}${at}`;
-    return usePicture(answer, table, i === 0 ? 'use' : `use-${i + 1}`, title);
+    return usePicture(answer, tableOf(answer), i === 0 ? 'use' : `use-${i + 1}`, title);
   });
 }

@@ -1,6 +1,6 @@
 /** The answer of `wavetank size` for all node counts. Several have one row each. */
 
-import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
+import type { Details } from '../../../output/answer.ts';
 import {
   type Answer,
   ledBy,
@@ -11,12 +11,19 @@ import {
   span,
   table,
 } from '../../../output/answer.ts';
+import type { AddedFigures } from '../../../output/diagnosis/added-figures.ts';
+import { withAddedFigures } from '../../../output/diagnosis/added-figures.ts';
 import { conditionParagraphs } from '../../../output/diagnosis/condition-text.ts';
-import { jsonText } from '../../../output/json.ts';
-import type { SizeAnswer } from '../capacity/result.ts';
+import type { Picture } from '../../../output/html/picture.ts';
+import type { PlanNote } from '../cautions.ts';
+import { remark } from '../cautions.ts';
+import { causeBars } from '../pictures/cause-bars.ts';
+import { growthPictures } from '../pictures/growth.ts';
+import { useBars } from '../pictures/use-bars.ts';
 import { contentsParts } from '../text/contents.ts';
 import { drillParagraphs, withOutages } from '../text/drills.ts';
 import { adviceLines, assumedParts, roomLines, tightTexts } from '../text/headroom.ts';
+import type { AnswerOrigin } from '../text/plan-text.ts';
 import {
   numberText,
   planNotes,
@@ -24,17 +31,13 @@ import {
   settingText,
   unknownLines,
 } from '../text/plan-text.ts';
-import { planBlocks, type SizeFindings, sizeSections } from './text/details.ts';
-import { failsAsWritten, failureLines } from './text/failure.ts';
-import { diskFigures, marginLine, sizeScreen, sizeTone, warningsOf } from './text/screen.ts';
-
-export function worstVerdict(answers: readonly SizeAnswer[]): CapacityVerdict {
-  const has = (verdict: CapacityVerdict): boolean => answers.some((one) => one.verdict === verdict);
-  return has('bad') ? 'bad' : has('undecided') ? 'undecided' : 'good';
-}
+import { failsAsWritten, type SizeResult, worstVerdict } from './result.ts';
+import { planBlocks, sizeSections } from './text/details.ts';
+import { failureLines } from './text/failure.ts';
+import { diskFigures, marginLine, planWarnings, sizeScreen, sizeTone } from './text/screen.ts';
 
 /** The hosts and the disk, or the tier and its fullest limit. */
-function offerCells({ verdict, fit, size, plan, managed }: SizeAnswer): string[] {
+function offerCells({ verdict, fit, size, plan, managed }: SizeResult): string[] {
   if (verdict === 'bad') return ['none is enough', ''];
   const open =
     verdict === 'undecided'
@@ -47,15 +50,15 @@ function offerCells({ verdict, fit, size, plan, managed }: SizeAnswer): string[]
     const shares = [demand, withMargin].map((use) => `${Math.round((100 * use) / value)} %`);
     return [`${managed.tier}${open}`, `${name}: ${shares.join(', ')}`];
   }
-  const { instance, volume } = plan?.order ?? {};
+  const { instance, volume } = plan.order ?? {};
   const host = `${size.cores} vCPUs, ${numberText(size.memoryGiB)} GiB`;
-  const disk = [...(volume ? [volume.name] : []), ...diskFigures(plan!)].join(', ');
+  const disk = [...(volume ? [volume.name] : []), ...diskFigures(plan)].join(', ');
   return [`${size.hosts} x ${instance ?? host}${open}`, disk];
 }
 
-function titleOf(answers: readonly SizeAnswer[]): string {
+function titleOf(answers: readonly SizeResult[]): string {
   const [{ managed, plan, profile }] = answers;
-  const provider = managed?.provider ?? plan?.order?.provider;
+  const provider = managed?.provider ?? plan.order?.provider;
   const what = `${provider ? providerName(provider) : 'Control-plane'} ${managed ? 'tiers' : 'hosts'}`;
   const verdict = worstVerdict(answers);
   const count = answers.filter((one) => one.verdict === verdict).length;
@@ -69,10 +72,10 @@ function titleOf(answers: readonly SizeAnswer[]): string {
   return `${what} for ${answers.length} cluster sizes${profile ? ` (${profile} profile)` : ''}${end}`;
 }
 
-function sizesScreen(answers: readonly SizeAnswer[]): Answer {
+function sizesScreen(answers: readonly SizeResult[]): Answer {
   const planned = answers.filter(({ verdict }) => verdict !== 'bad');
   const last = planned.at(-1) ?? answers[0];
-  const each = (some: readonly SizeAnswer[], lines: (one: SizeAnswer) => string[]): string[] =>
+  const each = (some: readonly SizeResult[], lines: (one: SizeResult) => string[]): string[] =>
     some.flatMap((one) =>
       lines(one).map((line) => `${numberText(one.cluster!.nodes)} nodes: ${line}`),
     );
@@ -86,15 +89,17 @@ function sizesScreen(answers: readonly SizeAnswer[]): Answer {
   const tiers = planned.flatMap(({ managed }) =>
     managed?.note ? `${managed.tier}: ${managed.note}` : [],
   );
+  const prominent = (notes: readonly PlanNote[]) => notes.filter((one) => one.isProminent);
   // The last row comes first, because a larger cluster has the warnings of a smaller one.
-  const warnings = [
-    ...new Set([...warningsOf(last), ...planned.flatMap((one) => one.warnings ?? [])]),
+  const warnings = [...planWarnings(last), ...[last, ...planned].flatMap(({ notes }) => notes)];
+  const all = [
+    ...answers.flatMap((one) => [...planWarnings(one), ...prominent(one.notes)]),
+    ...answers.flatMap(({ notes }) => notes),
   ];
-  const cautions = answers.flatMap((one) => one.cautions);
   const isEstimate = planned.some((one) => one.isEstimate);
   const tone = (['bad', 'warn'] as const).find((one) => answers.map(sizeTone).includes(one));
   return {
-    verdict: withOutages(span(titleOf(answers), tone ?? 'good'), last, last.size.hosts),
+    verdict: withOutages(span(titleOf(answers), tone ?? 'good'), last.drills, last.size.hosts),
     blocks: [
       table([right('nodes'), right('pods'), ...heads], rows),
       paragraphs(
@@ -105,7 +110,7 @@ function sizesScreen(answers: readonly SizeAnswer[]): Answer {
         'Plan',
         ledBy(
           'set',
-          each(last.managed ? [] : planned, (one) => one.plan!.settings!.map(settingText)),
+          each(last.managed ? [] : planned, (one) => one.plan.settings.map(settingText)),
         ),
       ),
       paragraphs(
@@ -114,38 +119,35 @@ function sizesScreen(answers: readonly SizeAnswer[]): Answer {
       ),
       paragraphs('Plan', [...new Set(tiers)]),
       paragraphs('Caution', last.managed ? unknownLines(last.managed) : []),
-      ...conditionParagraphs(planned.flatMap(({ conditions = [] }) => conditions)),
+      ...conditionParagraphs(planned.flatMap((one) => (one.isEstimate ? [] : one.conditions))),
       ...drillParagraphs(last),
       ...contentsParts(last),
-      ...assumedParts(last),
-      paragraphs('', marginLine(last)),
+      ...assumedParts(last.managed, last.plan),
+      paragraphs('', [marginLine(last)]),
     ],
-    notes: planNotes(warnings, [...answers.flatMap(warningsOf), ...cautions]),
+    notes: planNotes([...prominent(warnings), ...all.map(({ text }) => remark(text))]),
     footer: isEstimate ? 'Estimates; drop --estimate to confirm them.' : '',
   };
 }
 
-/** `files` names the files that were written. */
-export function sizesAnswer(all: readonly SizeFindings[], files = ''): Answer {
-  const [first] = all;
-  const { name, command } = first;
-  if (all.length === 1) {
-    const title = `${name}: control-plane size`;
-    return {
-      ...sizeScreen(first),
-      details: () => ({ title, sections: sizeSections(first), files, command }),
-    };
-  }
-  const planOf = (one: SizeAnswer): Section =>
-    section(sizeScreen(one).verdict.text, ...planBlocks(one));
-  return {
-    ...sizesScreen(all),
-    details: () => ({ title: 'Control-plane sizes', sections: all.map(planOf), files, command }),
-  };
+function addedOf({ added, isEstimate, cluster }: SizeResult): AddedFigures {
+  const source = isEstimate ? 'by the estimate' : 'in the run of the plan';
+  return { added, where: cluster ? `${source} for ${cluster.nodes} nodes` : source };
 }
 
-export function sizesJson(all: readonly SizeFindings[]): string {
-  const sizes = all.map((findings) => ({ kind: 'wavetank/size/v1', ...findings }));
-  if (all.length === 1) return jsonText(sizes[0]);
-  return jsonText({ kind: 'wavetank/sizes/v1', verdict: worstVerdict(all), sizes });
+export function sizesAnswer(all: readonly SizeResult[], origin: AnswerOrigin): Answer {
+  const [first] = all;
+  const planOf = (one: SizeResult): Section =>
+    section(sizeScreen(one).verdict.text, ...planBlocks(one));
+  const details = (): Details =>
+    all.length === 1
+      ? { title: `${first.name}: control-plane size`, sections: sizeSections(first), ...origin }
+      : { title: 'Control-plane sizes', sections: all.map(planOf), ...origin };
+  const screen = all.length === 1 ? sizeScreen(first) : sizesScreen(all);
+  return withAddedFigures({ ...screen, details }, all.map(addedOf));
+}
+
+/** The pictures of a report. */
+export function sizePictures(all: readonly SizeResult[]): Picture[] {
+  return [...useBars(all), ...growthPictures(all), ...causeBars(all[all.length - 1].causes)];
 }

@@ -1,238 +1,219 @@
 /** `wavetank size`: the smallest hosts, or the smallest tier, that hold a cluster. */
 
+import { NS_PER_S } from '../../../../engine/core/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
-import type { Remedy } from '../../../analyze/causes/cause.ts';
-import { type ConditionResult, conditionResults } from '../../../analyze/causes/conditions.ts';
-import type { Diagnosis } from '../../../analyze/causes/diagnosis.ts';
+import { conditionResults } from '../../../analyze/causes/conditions.ts';
 import { nodeCount } from '../../../analyze/cluster/node-count.ts';
-import type { StoreForecast } from '../../../analyze/cluster/store-forecast.ts';
-import { EVENTS } from '../../../assess/budgets.ts';
+import { drillsOf } from '../../../analyze/drills/drills.ts';
+import { addedFigures } from '../../../analyze/figures/added-figures.ts';
+import type { HeadroomKind } from '../../../analyze/verdicts/headroom.ts';
+import { bottlenecksOf, headroomOf } from '../../../analyze/verdicts/headroom.ts';
+import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
+import { missingPods } from '../../../analyze/verdicts/point-verdict.ts';
+import { isMiss } from '../../../analyze/verdicts/verdict-order.ts';
 import { withSlowerCpusTried } from '../../../assess/conditions/slower-cpus.ts';
 import { assessedOf, type Judged, measureOnce } from '../../../assess/judge.ts';
-import { outcomeOf } from '../../../assess/outcome.ts';
 import type { ReadScenario } from '../../../assess/study.ts';
-import { podCount } from '../../../scenario/derived/counts.ts';
-import {
-  type Attempt,
-  CONFIRMED_PODS_MAX,
-  type ConfirmationResult,
-  confirm,
-  NOISE,
-  type SteadyOutcome,
-  simulatePlan,
-} from '../confirm.ts';
-import { type Decline, isDecline, whyNotScaled, whyNotShrunk } from '../demand/declines.ts';
-import { type ClusterDemand, demandOf } from '../demand/demand.ts';
-import { scaleModelOf, shrunkRuns, withoutQuotas } from '../demand/estimate.ts';
-import { demandAt, type ScaleModel } from '../demand/scale-model.ts';
-import { withSimulatedPeak } from '../failover.ts';
-import { limitsOn } from '../limits/growth.ts';
-import type { PlanLimit } from '../limits/limits.ts';
-import { type ManagedPlan, planTier } from '../limits/managed.ts';
+import { hasProduction } from '../../../scenario/kubernetes/added-nodes.ts';
+import { sizeNotes, warning } from '../cautions.ts';
+import { CONFIRMED_PODS_MAX } from '../confirm.ts';
+import { cronJobsOf } from '../demand/cron-bursts.ts';
+import type { Decline } from '../demand/declines.ts';
+import { demandOf } from '../demand/demand.ts';
+import { withoutQuotas } from '../demand/estimate.ts';
+import { atTopOfForecast, forecastOf } from '../demand/forecast.ts';
+import { demandAt, type ScaleModel, scaledFrom } from '../demand/scale-model.ts';
+import { diskOf, diskShare } from '../limits/disk.ts';
+import type { GrowthCurve } from '../limits/growth.ts';
+import { GrowthModel } from '../limits/growth.ts';
+import type { ConfiguredLimit } from '../limits/limits.ts';
+import { holds, isExceeded } from '../limits/limits.ts';
+import { GIB, OS_GIB } from '../limits/margin.ts';
 import { storeOn } from '../limits/store.ts';
-import { clusterOf } from '../lookups.ts';
-import { atProvider } from '../providers/provider.ts';
-import { type Least, planHosts } from './hosts.ts';
-import {
-  largeHosts,
-  type SizeOptions,
-  type SizeQuestion,
-  scenarioOn,
-  sizeQuestion,
-  smallForms,
-} from './question.ts';
-import { type Candidate, revised } from './revise.ts';
+import { declineLines } from '../text/declined.ts';
+import { confirmedSize } from './attempts.ts';
+import { type Basis, basisOf, candidateFor, storeOf, tierOf } from './basis.ts';
+import { expectedSeconds, type NoEstimate } from './duration.ts';
+import type { HostSize } from './hosts.ts';
+import { largeHosts, type SizeOptions, scenarioOn } from './question.ts';
+import type { EstimatedSize, SimulatedSize, SizeFacts, SizeResult, SizeRow } from './result.ts';
+import { type Candidate, controlPlaneHosts } from './revise.ts';
 
-/** Where the demand comes from. */
-type Source =
-  | { readonly source: 'model'; readonly model: ScaleModel }
-  /** The model is too low, but the cluster is too large to run. */
-  | { readonly source: 'lower bound'; readonly model: ScaleModel; readonly decline: Decline }
-  | { readonly source: 'run'; readonly decline: Decline };
-
-/** `scenario` is on large hosts that are all up. */
-export type Basis = SizeQuestion & Source & { readonly scenario: Scenario };
-
-export interface UnconfirmedSize {
-  /** `too large`: a confirmation was asked for, but the cluster cannot be simulated. */
-  readonly kind: 'estimate' | 'too large';
-  readonly basis: Basis;
-  readonly plan: Candidate;
-}
-
-export interface SimulatedSize {
-  readonly kind: 'simulated';
-  readonly basis: Basis;
-  readonly plan: Candidate;
-  /** The plan before the attempts, and the runs that gave its demand if no model did. */
-  readonly first: Candidate;
-  readonly probes: readonly Judged[];
-  readonly attempts: readonly Attempt<Candidate, SteadyOutcome>[];
-  readonly conditions: readonly ConditionResult[];
-}
-
-export type Sized = UnconfirmedSize | SimulatedSize;
-
-export async function basisOf(read: ReadScenario, options: SizeOptions): Promise<Basis> {
-  const question = sizeQuestion(read, options);
-  const hosts = largeHosts(question);
-  const scenario = scenarioOn(hosts, question, [], hosts.size.hosts);
-  const asked = { ...question, scenario };
-  const model =
-    whyNotShrunk(scenario) ??
-    (await scaleModelOf(shrunkRuns(smallForms(question)), scenario, options.study));
-  if (isDecline(model)) return { ...asked, source: 'run', decline: model };
-  const decline = whyNotScaled(model, scenario);
-  if (decline === undefined) return { ...asked, source: 'model', model };
-  return podCount(clusterOf(scenario)) <= CONFIRMED_PODS_MAX
-    ? { ...asked, source: 'run', decline }
-    : { ...asked, source: 'lower bound', model, decline };
-}
-
-export function tierOf({ demand }: Candidate, basis: Basis): ManagedPlan | undefined {
-  return basis.managed && planTier(basis.managed, demand, basis.scenario, basis);
-}
-
-/** The forecast has the plan's quota, unless retained objects fill the scenario's own. */
-export function storeOf({ demand, limits }: Candidate, basis: Basis): StoreForecast | undefined {
-  const written = storeOn(demand, basis);
-  const raised = limits.find(({ kind }) => kind === 'etcd size');
-  if (written?.full?.isPiledUp || raised === undefined || basis.managed) return written;
-  const etcd = { ...basis.scenario.etcd, quotaBackendBytes: raised.needed };
-  return storeOn(demand, { ...basis, scenario: { ...basis.scenario, etcd } });
-}
-
-function candidateFor(demand: ClusterDemand, basis: Basis, least?: Least): Candidate {
-  return { ...planHosts(demand, basis.scenario, basis, least), demand, raised: [] };
-}
-
-function isRaised({ settings = [] }: Candidate, remedy: Remedy): boolean {
-  return settings.some(({ setting }) => setting === remedy.setting);
-}
-
-/** The limits that a passing run must keep. Of the settings, only a rate limit hides demand. */
-function overrulingLimits(
-  demand: ClusterDemand,
-  plan: Candidate,
+function curveOf(
+  { demand: { nodes } }: Candidate,
   basis: Basis,
-): readonly PlanLimit[] {
-  const { scenario, headroom, managed } = basis;
-  if (managed !== undefined) {
-    const { tier, fits } = planTier(managed, plan.demand, scenario, basis);
-    return fits ? limitsOn(demand, { ...basis, tier }) : [];
-  }
-  return limitsOn(demand, { scenario, headroom }).filter(({ kind, remedy }) => {
-    return remedy === undefined || (kind === 'qps' && !isRaised(plan, remedy));
-  });
+  scenario: Scenario,
+  tier: string | undefined,
+): GrowthCurve | undefined {
+  if (basis.source === 'run') return undefined;
+  const growth = new GrowthModel(basis.model, { ...basis, scenario, tier }, nodes);
+  const limit = growth.largest((one) => one.remedy !== undefined || holds(one));
+  return growth.curve([
+    { label: 'this cluster', nodes },
+    { label: 'limit with margin', nodes: limit, isLimit: true },
+  ]);
 }
 
-function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise<SteadyOutcome> {
-  const { hosts, cores, memoryGiB } = plan.size;
-  const tier = tierOf(plan, basis);
-  const isTight = (tier ?? plan).fit === 'tight';
-  const whole: ReadScenario = (set) => scenarioOn(plan, basis, set, hosts);
-  const isCluster = basis.goal.kubernetes !== null;
-  const scenario = whole([]);
-  const steady = {
-    scenario: scenarioOn(plan, basis),
-    label: `confirm, ${tier ? `${tier.provider.toUpperCase()} (${tier.tier})` : `${hosts} x ${cores} cores, ${memoryGiB} GiB`}`,
-    tolerance: basis.source === 'run' || isTight ? 1 : NOISE,
-    // A tight plan is known to lack the margin, so only the use itself can overrule it.
-    limitsOf: (demand: ClusterDemand) =>
-      overrulingLimits(demand, plan, { ...basis, scenario }).map((limit) =>
-        isTight ? { ...limit, withMargin: limit.required } : limit,
-      ),
-  };
-  // A provider runs the hosts of a managed control plane, and their failovers.
-  const faults = isCluster && basis.managed === undefined ? { whole } : {};
-  const budget = isCluster ? { seeds: options.seeds ?? 1, eventsMax: EVENTS.cluster } : {};
-  const subject = { steady, ...faults, recoverySeconds: () => plan.recoverySeconds };
-  return simulatePlan(subject, { ...options, ...budget, asker: 'size' });
+/** Too few workers only delay work, as does a rate limit that creates and deletes stay within. */
+function exceededBy({ limits }: Candidate, { ownsSettings }: Basis): ConfiguredLimit[] {
+  return limits.filter((limit) => ownsSettings && limit.kind !== 'workers' && isExceeded(limit));
 }
 
-/**
- * Adds the settings that the passing run came too close to. Raising them needs no further run.
- * Without an estimate, that run is also the best measure of the demand.
- */
-function settled(plan: Candidate, demand: ClusterDemand, basis: Basis): Candidate {
-  const measured = candidateFor(demand, basis, { ...plan.size, rates: plan.disk });
-  const near = measured.limits.filter(
-    ({ remedy, withMargin, value }) =>
-      withMargin > NOISE * value && remedy && !isRaised(plan, remedy),
-  );
+/** `ifItFits` is the verdict unless no offer holds the cluster. `judged` is the last run. */
+function factsOf(
+  candidate: Candidate,
+  basis: Basis,
+  ifItFits: CapacityVerdict,
+  judged?: Judged,
+): SizeFacts {
+  const { goal, headroom, contents } = basis;
+  const {
+    demand,
+    size,
+    raised: _,
+    use: _use,
+    causes: _causes,
+    forecast: _forecast,
+    ...plan
+  } = candidate;
+  const { nodes, pods } = demand;
+  const managed = tierOf(candidate, basis);
+  const store = storeOf(candidate, basis);
+  const { fit } = managed ?? plan;
+  const verdict = fit === 'exceeds' || store?.full?.isPiledUp ? 'bad' : ifItFits;
+  const whole = scenarioOn(candidate, basis, [], size.hosts);
+  const isProfile = hasProduction(goal.kubernetes) && contents === undefined;
   return {
-    ...(basis.source === 'run' ? measured : plan),
-    limits: [...plan.limits, ...near],
-    settings: [...(plan.settings ?? []), ...near.flatMap(({ remedy }) => remedy ?? [])],
+    kind: 'wavetank/size/v1',
+    name: goal.name,
+    verdict,
+    fit: verdict === 'bad' ? 'exceeds' : verdict === 'good' ? fit : undefined,
+    size,
+    plan,
+    managed,
+    headroom,
+    exceeded: exceededBy(candidate, basis),
+    drills: managed ? [] : drillsOf(whole),
+    notes: sizeNotes(basis, candidate, judged),
+    added: addedFigures(judged?.scenario ?? goal, judged?.runs),
+    fromNodes: basis.source === 'run' ? undefined : scaledFrom(basis.model),
+    growth: curveOf(candidate, basis, whole, managed?.tier),
+    declined: basis.source === 'model' ? undefined : basis.decline,
+    cluster: goal.kubernetes ? { nodes, pods, grow: goal.kubernetes.grow ?? 1 } : undefined,
+    profile: isProfile ? Object(goal.kubernetes?.written.production).profile : undefined,
+    contents,
+    store,
+    cronJobs: cronJobsOf(goal),
   };
 }
 
-export function estimatedSize(basis: Basis, model: ScaleModel): UnconfirmedSize {
-  return {
-    kind: 'estimate',
-    basis,
-    plan: candidateFor(demandAt(model, nodeCount(basis.goal)), basis),
+/** `isTooLarge`: a confirmation was asked for, but the cluster cannot be simulated. */
+function estimated(plan: Candidate, basis: Basis, isTooLarge = false): EstimatedSize {
+  const { use, forecast, causes } = plan;
+  const isOpen = isTooLarge || basis.source === 'lower bound';
+  const facts = factsOf(plan, basis, isOpen ? 'undecided' : 'good');
+  const exceeded = isTooLarge ? facts.exceeded : [];
+  return { ...facts, exceeded, isEstimate: true, use, forecast, causes };
+}
+
+function rowOf(judged: Judged, size: HostSize, run: SizeRow['run']): SizeRow {
+  const { verdict, summary, scenario } = judged;
+  const hosts = [...controlPlaneHosts(scenario)];
+  const all = atTopOfForecast(headroomOf(summary, scenario), forecastOf(summary, scenario));
+  const own = all.filter(({ name }) => hosts.some((one) => `${name}/`.startsWith(`${one}/`)));
+  const most = (kind: HeadroomKind): number =>
+    Math.max(0, ...own.filter((one) => one.kind === kind).map(({ used }) => used));
+  const demand = demandOf(judged);
+  const reservedGiB = OS_GIB + demand.databaseBytes / GIB;
+  const use = {
+    cpu: most('cpu'),
+    memory: most('memory') + reservedGiB / size.memoryGiB,
+    disk: diskShare(demand, diskOf(scenario), scenario),
   };
+  return { size, run, verdict, use, chosen: false, nodes: nodeCount(scenario) };
 }
 
-/** A provider tunes the flags that it hides, so its plan raises them as an owner of hosts would. */
-function selfManaged({ scenario, run }: Judged): Diagnosis | undefined {
-  return outcomeOf(atProvider(scenario, undefined), run).point.diagnosis;
-}
-
-async function simulatedSize(
+/** `probe` is the run that gave the demand, if no model did. */
+async function simulated(
   first: Candidate,
-  probes: readonly Judged[],
+  probe: Judged | undefined,
   basis: Basis,
   options: SizeOptions,
 ): Promise<SimulatedSize> {
-  const revise = (
-    failed: Attempt<Candidate, ConfirmationResult & Partial<SteadyOutcome>>,
-  ): Candidate[] => {
-    const { judged, diagnosis } = failed;
-    const own = basis.managed && diagnosis && judged ? selfManaged(judged) : diagnosis;
-    return revised({ ...failed, diagnosis: own }, basis.scenario, basis);
-  };
-  // What failed on large hosts would fail again on smaller ones.
-  const failed = probes.find(({ verdict }) => verdict === 'bad');
-  const [start] = failed
-    ? revise({ plan: first, verdict: 'bad', diagnosis: failed.summary.diagnosis, judged: failed })
-    : [];
-  const isSetting = start && start.size === first.size;
-  const attempt = (plan: Candidate) => attemptOn(plan, basis, options);
-  const attempts = await confirm(isSetting ? start : first, attempt, revise);
+  const { plan, attempts } = await confirmedSize(first, probe, basis, options);
   const last = attempts[attempts.length - 1];
-  const found =
-    last.verdict === 'good' ? settled(last.plan, demandOf(last.judged), basis) : last.plan;
-  const plan = { ...found, peak: withSimulatedPeak(found.peak, last.failovers) };
+  const { judged, failovers = [], diagnosis } = last;
+  const { summary, scenario } = judged;
   const conditions =
     last.verdict === 'good' && basis.managed === undefined
-      ? conditionResults(await withSlowerCpusTried(assessedOf(last.judged), options.study))
+      ? conditionResults(await withSlowerCpusTried(assessedOf(judged), options.study))
       : [];
-  return { kind: 'simulated', basis, plan, first, probes, attempts, conditions };
+  const facts = factsOf(plan, basis, last.verdict, judged);
+  const rows = attempts.map((one) => ({
+    ...rowOf(one.judged, one.plan.size, 'full'),
+    ...(one.verdict === 'bad' && { verdict: one.verdict }),
+    chosen: one === last && facts.verdict === 'good',
+  }));
+  const declined = options.estimate ? declineLines(facts.declined) : [];
+  return {
+    ...facts,
+    notes: [...declined.map(warning), ...facts.notes],
+    isEstimate: false,
+    use: rows[rows.length - 1].use,
+    forecast: forecastOf(summary, scenario),
+    causes: summary.causes ?? [],
+    rows: probe ? [rowOf(probe, largeHosts(basis).size, 'probe'), ...rows] : rows,
+    estimate: probe ? undefined : { size: first.size, steady: first.steady },
+    seeds: scenario.replications,
+    seconds: scenario.horizonNs / NS_PER_S,
+    fullest: bottlenecksOf(summary, scenario)[0] ?? null,
+    missed: summary.thresholds.filter((threshold) => isMiss(threshold.verdict)),
+    missingPods: missingPods(summary),
+    failovers,
+    conditions,
+    diagnosis,
+  };
 }
 
-/** `onEstimate` gets the estimate before the full runs. */
-export async function sizeOn(
-  basis: Basis,
+function scaledPlan(basis: Basis, model: ScaleModel): Candidate {
+  return candidateFor(demandAt(model, nodeCount(basis.goal)), basis);
+}
+
+/** The estimate, or the reason why the cluster has none. It makes no run at full size. */
+export async function estimateSize(
+  read: ReadScenario,
   options: SizeOptions,
-  onEstimate: (estimate: UnconfirmedSize) => void,
-): Promise<Sized> {
-  const fits = (plan: Candidate): boolean =>
-    (tierOf(plan, basis) ?? plan).fits && !storeOn(plan.demand, basis)?.full?.isPiledUp;
+): Promise<EstimatedSize | Decline> {
+  const basis = await basisOf(read, options);
+  return basis.source === 'run' ? basis.decline : estimated(scaledPlan(basis, basis.model), basis);
+}
+
+/** `onEstimate` gets the estimate, or the reason why a cluster has none, before the full runs. */
+export async function findSize(
+  read: ReadScenario,
+  given: SizeOptions,
+  onEstimate?: (estimate: EstimatedSize | NoEstimate) => void,
+): Promise<SizeResult> {
+  // A cluster without an estimate is simulated even so, but its failovers can still be estimated.
+  const isQuick = given.estimate && given.failover !== 'simulate';
+  const options: SizeOptions = isQuick ? { ...given, failover: 'estimate' } : given;
+  const basis = await basisOf(read, options);
+  const hasOffer = (plan: Candidate): boolean =>
+    (tierOf(plan, basis) ?? plan).fit !== 'exceeds' &&
+    !storeOn(plan.demand, basis)?.full?.isPiledUp;
   if (basis.source === 'run') {
+    if (basis.goal.kubernetes !== null || options.estimate)
+      onEstimate?.({ ...basis.decline, seconds: expectedSeconds(basis, options) });
     const probe = await measureOnce(withoutQuotas(scenarioOn(largeHosts(basis), basis)), options);
     const plan = candidateFor(demandOf(probe), basis);
-    if (!fits(plan)) return { kind: 'estimate', basis, plan };
-    return plan.fits
-      ? simulatedSize(plan, [probe], basis, options)
-      : { kind: 'too large', basis, plan };
+    if (!hasOffer(plan)) return estimated(plan, basis);
+    if (plan.fit === 'exceeds') return estimated(plan, basis, true);
+    return simulated(plan, probe, basis, options);
   }
-  const estimate = estimatedSize(basis, basis.model);
-  const { plan } = estimate;
-  if (options.estimate || !fits(plan)) return estimate;
-  if (!plan.fits || plan.demand.pods > CONFIRMED_PODS_MAX)
-    return { ...estimate, kind: 'too large' };
-  onEstimate(estimate);
-  return simulatedSize(plan, [], basis, options);
+  const plan = scaledPlan(basis, basis.model);
+  if (options.estimate || !hasOffer(plan)) return estimated(plan, basis);
+  if (plan.fit === 'exceeds' || plan.demand.pods > CONFIRMED_PODS_MAX)
+    return estimated(plan, basis, true);
+  onEstimate?.(estimated(plan, basis));
+  return simulated(plan, undefined, basis, options);
 }

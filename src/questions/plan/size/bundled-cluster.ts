@@ -1,4 +1,5 @@
 /** Builds a bundled cluster: a production profile on the hosts that `size --estimate` gives it. */
+
 import { assert } from '../../../../engine/core/index.ts';
 import { localStudy, type ReadScenario } from '../../../assess/study.ts';
 import { UserError } from '../../../host/user-error.ts';
@@ -13,9 +14,10 @@ import { printYaml } from '../../../scenario/syntax/print-yaml.ts';
 import { STUDY_DEFAULTS } from '../../../study/defaults.ts';
 import { layered } from '../../gate/cluster/merge.ts';
 import { isDecline } from '../demand/declines.ts';
-import { estimateSize } from './evidence.ts';
-import { HOST_SIZES, type HostPlan } from './hosts.ts';
+import { estimateSize } from './ask.ts';
+import { HOST_SIZES } from './hosts.ts';
 import { CLUSTERS, type Profile, profileSettings } from './profiles.ts';
+import type { EstimatedSize } from './result.ts';
 
 /** A plan names the slowest disk that is enough, which is a poor baseline for a what-if. */
 const USUAL_DISK = 'gp3';
@@ -34,7 +36,7 @@ async function planOf(
   profile: Profile,
   nodes: number,
   demand: readonly string[],
-): Promise<HostPlan> {
+): Promise<EstimatedSize> {
   const parse = (set: readonly string[]): ParseResult =>
     parseScenario(initTemplate('capacity'), {
       file: profile,
@@ -61,8 +63,8 @@ async function planOf(
     headroom: STUDY_DEFAULTS.headroom / 100,
     isProfile: true,
   });
-  assert(!isDecline(answer) && answer.plan !== undefined, `${profile} has no estimate`);
-  return answer.plan;
+  assert(!isDecline(answer), `${profile} has no estimate`);
+  return answer;
 }
 
 /** The scenario's text, and whether its hosts are large enough for each of the `demands`. */
@@ -71,16 +73,16 @@ export async function bundledCluster(
   nodes: number,
   demands: readonly (readonly string[])[] = [[]],
 ): Promise<{ text: string; fits: boolean }> {
-  const plans: HostPlan[] = [];
+  const plans: EstimatedSize[] = [];
   for (const demand of demands) plans.push(await planOf(profile, nodes, demand));
   plans.sort((a, b) => b.size.memoryGiB - a.size.memoryGiB || b.size.cores - a.size.cores);
-  const [{ size, fits, settings = [], disk: need }] = plans;
+  const [{ size, plan }] = plans;
   const { hosts, cores, memoryGiB } = size;
   const { disks } = HOST_SIZES;
   const disk = disks.indexOf(size.disk) > disks.indexOf(USUAL_DISK) ? size.disk : USUAL_DISK;
   const { volume = USUAL_DISK } = profilesByName[disk];
   // The volume's baseline is too low for the compaction of the largest clusters.
-  const iops = need && need.iops > volumeRates(volume).iops ? need.iops : undefined;
+  const iops = plan.disk.iops > volumeRates(volume).iops ? plan.disk.iops : undefined;
   const template = Object(plain(initTemplate('capacity')));
   const sized: JsonMap = {
     metadata: { name: profile, description: CLUSTERS[profile] },
@@ -94,6 +96,9 @@ export async function bundledCluster(
     },
   };
   template.kubernetes.nodeGroups[0].count = nodes;
-  const raised = settings.flatMap(({ set }) => set.map(layerOf));
-  return { text: printYaml([template, sized, ...raised].reduce(layered)), fits };
+  const raised = plan.settings.flatMap(({ set }) => set.map(layerOf));
+  return {
+    text: printYaml([template, sized, ...raised].reduce(layered)),
+    fits: plan.fit !== 'exceeds',
+  };
 }

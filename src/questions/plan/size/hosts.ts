@@ -3,8 +3,6 @@ import { assert } from '../../../../engine/core/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
 import type { Remedy } from '../../../analyze/causes/cause.ts';
 import type { DiskRates, PlannedDisk } from '../../../analyze/figures/disk-use.ts';
-import type { Headroom, HeadroomKind } from '../../../analyze/verdicts/headroom.ts';
-import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
 import { profilesByName } from '../../../import/profiles/named.ts';
 import { parseScenario } from '../../../scenario/parse-scenario.ts';
 import type { ClusterDemand } from '../demand/demand.ts';
@@ -86,12 +84,13 @@ export interface HostUse {
 
 export interface HostPlan
   extends MarginSummary,
-    Pick<Peak, 'steady' | 'peak' | 'needed' | 'isRecoveryBound' | 'causes' | 'forecast'> {
+    Pick<
+      Peak,
+      'steady' | 'peak' | 'likely' | 'needed' | 'isRecoveryBound' | 'causes' | 'forecast'
+    > {
   readonly size: HostSize;
-  readonly likely?: Peak['likely'];
-  /** False if even the largest hosts, which `size` then names, are too small. */
-  readonly fits: boolean;
-  readonly fit?: Fit;
+  /** `exceeds`: even the largest hosts, which `size` then names, are too small. */
+  readonly fit: Fit;
   /** Go's runtime in each API server, if it lacks the margin. Larger hosts do not lift it. */
   readonly runtime?: RuntimeLimit;
   /** With `runtime`: the fit of the cores and the memory alone. */
@@ -99,7 +98,7 @@ export interface HostPlan
   /** Another number of hosts that also fits, by the same demand. No run confirms it. */
   readonly alternative?: HostSize & { readonly instance?: string };
   /** etcd's file, and the quota with the plan's settings. */
-  readonly database?: { readonly bytes: number; readonly quotaBytes: number };
+  readonly database: { readonly bytes: number; readonly quotaBytes: number };
   /** With one host down. */
   readonly use: HostUse;
   /** After a host crash; on a single host, after a restart of the API server. */
@@ -107,9 +106,9 @@ export interface HostPlan
   /** The settings that the demand reaches. */
   readonly limits: readonly ConfiguredLimit[];
   /** Every change that the plan assumes: the remedies of `limits`, and those of failed runs. */
-  readonly settings?: readonly Remedy[];
+  readonly settings: readonly Remedy[];
   /** What etcd's disk must offer, with margin and headroom. */
-  readonly disk?: DiskNeed & Pick<PlannedDisk, 'fsyncP99Seconds'>;
+  readonly disk: DiskNeed & Pick<PlannedDisk, 'fsyncP99Seconds'>;
   readonly order?: {
     readonly provider: CloudProvider;
     readonly instance: string;
@@ -117,22 +116,6 @@ export interface HostPlan
     /** In place of `volume`: the limit that the disk exceeds. */
     readonly exceeds?: string;
   };
-}
-
-/** What a run on some hosts showed. */
-export interface SizeResult {
-  readonly verdict: CapacityVerdict;
-  readonly headroom: readonly Headroom[];
-  readonly outOfMemory: boolean;
-  /** Host memory reserved for the operating system and etcd's memory-mapped database file. */
-  readonly reservedGiB: number;
-}
-
-export function hostUse({ headroom, reservedGiB }: SizeResult, size: HostSize): HostUse {
-  const most = (...kinds: HeadroomKind[]): number =>
-    Math.max(0, ...headroom.filter(({ kind }) => kinds.includes(kind)).map(({ used }) => used));
-  const memory = most('memory') + reservedGiB / size.memoryGiB;
-  return { cpu: most('cpu'), memory, disk: most('disk', 'iops', 'bandwidth') };
 }
 
 function diskOfProfile(profile: string): PlannedDisk {
@@ -171,7 +154,7 @@ function offersOf(provider: CloudProvider | undefined, need: DiskNeed): Offer[] 
 export function namedRates({
   disk,
   order,
-}: Pick<HostPlan, 'disk' | 'order'>): DiskRates | undefined {
+}: Partial<Pick<HostPlan, 'disk' | 'order'>>): DiskRates | undefined {
   const { volume } = order ?? {};
   return volume ? { iops: volume.iops, bytesPerSecond: volume.mibPerSecond * MIB } : disk;
 }
@@ -232,7 +215,6 @@ function planFor(
   const runtime = ofRuntime.find((limit) => !holds(limit));
   return {
     size: { hosts, cores, memoryGiB, disk: profile },
-    fits: fit !== 'exceeds',
     fit,
     ...(runtime && { runtime, hostFit }),
     use: {

@@ -5,10 +5,10 @@ import { grid } from '../../../output/html/document.ts';
 import { el, fragment } from '../../../output/html/markup.ts';
 import { blocksMarkup } from '../../../output/render/html.ts';
 import { fullView } from '../../../output/render/views.ts';
-import type { SizeAnswer } from '../capacity/result.ts';
 import { causeBars } from '../pictures/cause-bars.ts';
 import { growthPictures } from '../pictures/growth.ts';
 import { useBars } from '../pictures/use-bars.ts';
+import type { SizeResult } from './result.ts';
 import { planBlocks } from './text/details.ts';
 import { sizeScreen } from './text/screen.ts';
 
@@ -20,7 +20,7 @@ export interface SizingAnswer {
   readonly detailsHtml: string;
 }
 
-export function sizingAnswer(answer: SizeAnswer): SizingAnswer {
+export function sizingAnswer(answer: SizeResult): SizingAnswer {
   const screen = sizeScreen(answer);
   // The footer names the flags of the command, which the page shows itself.
   const { verdict, lead, sections } = fullView({ ...screen, footer: '' });

@@ -102,7 +102,7 @@ export function largeHosts({ hostCounts: [hosts] }: SizeQuestion): Pick<HostPlan
  * of three members need both, and four of five need three. A single host stays up.
  */
 export function scenarioOn(
-  { size, settings = [], order, disk }: Pick<HostPlan, 'size' | 'settings' | 'order' | 'disk'>,
+  { size, settings = [], order, disk }: Pick<HostPlan, 'size'> & Partial<HostPlan>,
   { goal, read }: SizeQuestion,
   set: readonly string[] = [],
   up: number = Math.max(1, size.hosts - 1),

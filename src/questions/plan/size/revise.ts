@@ -101,19 +101,19 @@ export function revised(
   scenario: Scenario,
   choices: HostChoices,
 ): Candidate[] {
-  const { size, settings = [], raised } = plan;
+  const { size, settings, raised } = plan;
   const replanned = (least: Least, demand = plan.demand): Candidate => {
     const next = planHosts(demand, scenario, choices, { rates: plan.disk, ...least });
-    return { ...next, demand, raised, settings: merged([...settings, ...(next.settings ?? [])]) };
+    return { ...next, demand, raised, settings: merged([...settings, ...next.settings]) };
   };
   if (overruling !== undefined) return [replanned(size, overruling)];
-  const fitting = (next: Candidate): Candidate[] => (next.fits ? [next] : []);
+  const fitting = (next: Candidate): Candidate[] => (next.fit === 'exceeds' ? [] : [next]);
   return (diagnosis ? fixesOf(diagnosis, raised, scenario) : []).flatMap((fix) => {
     if (typeof fix !== 'string')
       return { ...plan, settings: merged([...settings, fix]), raised: [...raised, fix.setting] };
     if (fix === 'iops' || fix === 'bytesPerSecond') {
       const more = DISK_STEP * (namedRates(plan)?.[fix] ?? 0);
-      return fitting(replanned({ ...size, rates: plan.disk && { ...plan.disk, [fix]: more } }));
+      return fitting(replanned({ ...size, rates: { ...plan.disk, [fix]: more } }));
     }
     if (fix === 'hosts') {
       const hosts = choices.hostCounts.find((count) => count > size.hosts);

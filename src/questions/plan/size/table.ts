@@ -1,7 +1,10 @@
 /** size.csv: every host size that `wavetank size` simulated. */
+
 import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
 import { column, type ResultTable } from '../../../output/csv.ts';
-import type { SizeRow } from '../capacity/result.ts';
+import type { CsvFile } from '../../../output/csv-files.ts';
+import { csvFile } from '../../../output/csv-files.ts';
+import type { SizeResult, SizeRow } from './result.ts';
 
 export const THRESHOLDS_WORD: Readonly<Record<CapacityVerdict, string>> = {
   good: 'pass',
@@ -9,7 +12,7 @@ export const THRESHOLDS_WORD: Readonly<Record<CapacityVerdict, string>> = {
   undecided: 'inconclusive',
 };
 
-export const sizeTable: ResultTable<SizeRow> = {
+const sizeTable: ResultTable<SizeRow> = {
   file: 'size.csv',
   description:
     'Written by `wavetank size`: every host size that was simulated, with one host down.',
@@ -35,6 +38,18 @@ export const sizeTable: ResultTable<SizeRow> = {
     ),
     column('disk_used', '', 'Share of busy time or of IOPS, if larger.', (r) => r.use.disk),
     column('chosen', '', '1 for the answer, else 0.', (r) => (r.chosen ? 1 : 0)),
-    column('nodes', '', 'Nodes of the cluster.', (r) => r.nodes ?? ''),
+    column('nodes', '', 'Nodes of the cluster.', (r) => r.nodes),
   ],
 };
+
+/** An estimate has one row, of which no run has judged the thresholds. */
+export function rowsOf(result: SizeResult): readonly SizeRow[] {
+  if (!result.isEstimate) return result.rows;
+  const { size, use, verdict, cluster } = result;
+  const nodes = cluster?.nodes ?? 0;
+  return [{ size, run: 'estimate', verdict: 'undecided', use, chosen: verdict !== 'bad', nodes }];
+}
+
+export function sizeFile(sizes: readonly SizeResult[]): CsvFile {
+  return csvFile(sizeTable, () => sizes.flatMap(rowsOf));
+}

@@ -1,4 +1,4 @@
-/** The `declined` field of an answer. */
+/** Says why a cluster has no estimate. */
 import type { Decline } from '../demand/declines.ts';
 
 export function declineText(decline: Decline): string {
@@ -30,4 +30,8 @@ export function declineText(decline: Decline): string {
     case 'latency':
       return `latency is the limit, already at ${decline.nodes} nodes on large hosts`;
   }
+}
+
+export function declineLines(decline: Decline | undefined): string[] {
+  return decline ? [`No estimate: ${declineText(decline)}.`] : [];
 }

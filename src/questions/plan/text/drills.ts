@@ -16,10 +16,10 @@ import { stopText } from '../../../output/drills/impact-text.ts';
 import { inWords } from '../../../output/format.ts';
 
 interface DrilledPlan {
-  readonly drills?: readonly Drill[];
+  readonly drills: readonly Drill[];
   readonly failovers?: readonly Failover[];
   /** Its last line says that nothing was run. */
-  readonly isEstimate?: boolean;
+  readonly isEstimate: boolean;
 }
 
 function namesOf(drills: readonly Drill[]): string {
@@ -30,7 +30,7 @@ function namesOf(drills: readonly Drill[]): string {
 }
 
 /** Nobody expects a single host to survive its own loss, so that stays out of the first line. */
-export function withOutages(verdict: Span, { drills = [] }: DrilledPlan, hosts = 1): Span {
+export function withOutages(verdict: Span, drills: readonly Drill[], hosts = 1): Span {
   const fatal = drills.filter(({ stops }) => stops);
   if (fatal.length === 0 || hosts === 1 || verdict.tone === 'bad') return verdict;
   return span(
@@ -39,11 +39,7 @@ export function withOutages(verdict: Span, { drills = [] }: DrilledPlan, hosts =
   );
 }
 
-export function drillParagraphs({
-  drills = [],
-  failovers = [],
-  isEstimate,
-}: DrilledPlan): Paragraphs[] {
+export function drillParagraphs({ drills, failovers = [], isEstimate }: DrilledPlan): Paragraphs[] {
   const fatal = groupsBy(
     drills.filter(({ stops }) => stops),
     stopText,

@@ -2,12 +2,13 @@
 
 import { RECOVERY_SECONDS_MAX } from '../../../analyze/drills/drills.ts';
 import { kept, type Paragraphs, paragraphs } from '../../../output/answer.ts';
-import type { SizeAnswer } from '../capacity/result.ts';
 import { FLEET_COVERAGE, FLEET_NODES_MAX } from '../limits/fleet-margin.ts';
 import { holds } from '../limits/limits.ts';
 import type { ManagedLimit, ManagedPlan } from '../limits/managed.ts';
+import type { MarginSummary } from '../limits/margin.ts';
 import { PUBLISHED_PODS_PER_NODE } from '../limits/margin.ts';
 import type { HostPlan } from '../size/hosts.ts';
+import type { SizeResult } from '../size/result.ts';
 import { amountText, numberText, providerName } from './plan-text.ts';
 import { runtimeAdvice, runtimeText } from './runtime.ts';
 
@@ -61,24 +62,19 @@ function tierLines({ fit, note, limits, alternative }: ManagedPlan): string[] {
   return [room, `${alternative.tier} has the full headroom. ${otherNote ?? ''}`.trim()];
 }
 
-export function roomLines({ verdict, fit, managed, plan }: SizeAnswer): string[] {
+export function roomLines({ verdict, fit, size, managed, plan }: SizeResult): string[] {
   if (verdict === 'bad') return [];
   if (managed) return tierLines(managed);
   const ofHosts =
-    (plan?.hostFit ?? fit) === 'tight'
+    (plan.hostFit ?? fit) === 'tight'
       ? ['the largest hosts hold the simulated peak, but not its margin. Real use may exceed them.']
       : [];
-  if (!plan?.runtime) return ofHosts;
+  if (!plan.runtime) return ofHosts;
   const advice = `For more, ${runtimeAdvice(plan.runtime)}`;
-  return [...ofHosts, runtimeText(plan.runtime, plan.size), advice];
+  return [...ofHosts, runtimeText(plan.runtime, size), advice];
 }
 
-type Assuming = Partial<
-  Pick<
-    HostPlan,
-    'margin' | 'omittedCores' | 'isExtrapolated' | 'isRecoveryBound' | 'steady' | 'omitsEtcdOutage'
-  >
->;
+type Assuming = MarginSummary & Pick<HostPlan, 'steady'> & { readonly isRecoveryBound?: boolean };
 
 /** What the hosts' figures have besides simulated use. */
 function marginAssumptions({
@@ -88,12 +84,11 @@ function marginAssumptions({
   steady,
 }: Assuming): string[] {
   const cores = (count: number): string => numberText(Number(count.toPrecision(2)));
-  const recovery =
-    isRecoveryBound && steady
-      ? [
-          `all clients list again within ${RECOVERY_SECONDS_MAX} s of a crash. Steady use is ${cores(steady.cores)} vCPUs.`,
-        ]
-      : [];
+  const recovery = isRecoveryBound
+    ? [
+        `all clients list again within ${RECOVERY_SECONDS_MAX} s of a crash. Steady use is ${cores(steady.cores)} vCPUs.`,
+      ]
+    : [];
   if (margin === undefined) return recovery;
   const cpu = margin.cores > 0 ? ` and ${cores(margin.cores)} more vCPUs` : '';
   const source = isExtrapolated
@@ -104,7 +99,8 @@ function marginAssumptions({
 
 /** `next` names the limit that a growing cluster reaches first. */
 export function assumedParts(
-  { managed, plan }: { readonly managed?: ManagedPlan; readonly plan?: Assuming },
+  managed: ManagedPlan | undefined,
+  plan: Assuming | undefined,
   next?: string,
 ): Paragraphs[] {
   if (managed) {
@@ -112,13 +108,14 @@ export function assumedParts(
     const assumptions = deciding.flatMap(({ assumption }) => assumption ?? []);
     return [paragraphs('Assumed', assumptions)];
   }
-  const { omittedCores = 0 } = plan ?? {};
+  if (plan === undefined) return [];
+  const { omittedCores } = plan;
   const text =
     `nodes with under ${PUBLISHED_PODS_PER_NODE} pods need less margin; no measurement shows that. ` +
     `The full margin has ${omittedCores.toFixed(1)} more vCPUs, and covers ${FLEET_COVERAGE.cpu.join(' of ')} published clusters left out in turn.`;
   return [
-    paragraphs('Assumed', marginAssumptions(plan ?? {})),
-    kept(paragraphs('Assumed', plan?.omitsEtcdOutage ? [NO_ETCD_OUTAGE] : [])),
+    paragraphs('Assumed', marginAssumptions(plan)),
+    kept(paragraphs('Assumed', plan.omitsEtcdOutage ? [NO_ETCD_OUTAGE] : [])),
     paragraphs('Assumed', omittedCores < OMITTED_CORES_MIN ? [] : [text]),
   ];
 }

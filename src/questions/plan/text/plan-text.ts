@@ -7,8 +7,10 @@ import { remediesOf } from '../../../analyze/causes/remedy-order.ts';
 import { RECOVERY_SECONDS_MAX } from '../../../analyze/drills/drills.ts';
 import type { Failover } from '../../../analyze/drills/failover.ts';
 import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
+import type { Details } from '../../../output/answer.ts';
 import {
   type AnswerNote,
+  ledBy,
   type Paragraphs,
   paragraphs,
   right,
@@ -22,13 +24,16 @@ import { changeText, flagsText, followUpTexts } from '../../../output/diagnosis/
 import { failoverText } from '../../../output/drills/impact-text.ts';
 import { counted, formatBytes } from '../../../output/format.ts';
 import { ORDINARY_CPU_SPEED } from '../../../scenario/fields/cpu-speed.ts';
+import type { PlanNote } from '../cautions.ts';
+import { distinctNotes } from '../cautions.ts';
 import { ESTIMATE_ERROR } from '../demand/error.ts';
 import { FLEET_COVERAGE } from '../limits/fleet-margin.ts';
-import type { PlanLimit } from '../limits/limits.ts';
+import type { ConfiguredLimit, PlanLimit } from '../limits/limits.ts';
 import type { ManagedPlan } from '../limits/managed.ts';
+import type { MarginSummary } from '../limits/margin.ts';
 import { GIB, MEASURED_ERROR, MODEL_ERROR } from '../limits/margin.ts';
 import type { HostLoad } from '../limits/peak.ts';
-import type { HostPlan, HostSize } from '../size/hosts.ts';
+import type { HostSize } from '../size/hosts.ts';
 
 /** etcd warns at its start about a larger quota. */
 const SUGGESTED_QUOTA_BYTES = 8 * GIB;
@@ -69,7 +74,7 @@ export function tierText({ provider, tier }: ManagedPlan): string {
 /** Providers publish sizes in powers of ten. */
 export function amountText(
   value: number,
-  { unit, kind }: Pick<PlanLimit, 'unit'> & Partial<PlanLimit>,
+  { unit, kind }: Pick<PlanLimit, 'unit'> & Partial<Pick<PlanLimit, 'kind'>>,
 ): string {
   if (unit === 'count') return numberText(Math.ceil(value - 1e-6));
   if (unit !== 'bytes') return `${numberText(value)}${unit === 'perSecond' ? '/s' : ''}`;
@@ -91,7 +96,7 @@ export function settingText(remedy: Remedy): string {
   return flagsText(remedy) || changeText(remedy);
 }
 
-export function quotaWarnings(limits: HostPlan['limits'] = []): string[] {
+export function quotaWarnings(limits: readonly ConfiguredLimit[]): string[] {
   const isLarge = limits.some(
     ({ kind, needed }) => kind === 'etcd size' && needed > SUGGESTED_QUOTA_BYTES,
   );
@@ -99,7 +104,7 @@ export function quotaWarnings(limits: HostPlan['limits'] = []): string[] {
   return isLarge ? [`etcd suggests a quota of at most 8 GiB. ${advice}`] : [];
 }
 
-export function limitLines(limits: HostPlan['limits'] = []): string[] {
+export function limitLines(limits: readonly ConfiguredLimit[]): string[] {
   return limits.map((limit) => {
     const { component, setting, needed, value, demand, remedy } = limit;
     const lacking = `${component} needs ${needed} (${setting}), but this cluster cannot set it`;
@@ -133,8 +138,6 @@ export function recoveryLines(
   ];
 }
 
-type Margins = Pick<HostPlan, 'margin' | 'unmeasured' | 'isExtrapolated' | 'hasOrdinaryCpus'>;
-
 const LOAD_TEST =
   'For larger clusters, the extra cores are at most all that an API server used in a published ' +
   'load test of that size. Real API latency in those tests was above the simulated.';
@@ -144,7 +147,10 @@ const ORDINARY_CPUS =
   'that again. `wavetank cpu-speed` measures yours, for cpuSpeed.';
 
 /** What the margin includes, and why it is as wide as it is. */
-export function marginText({ unmeasured = [] }: Margins, headroom?: number): string {
+export function marginText(
+  { unmeasured }: Pick<MarginSummary, 'unmeasured'>,
+  headroom?: number,
+): string {
   const free = headroom ? ` and ${numberText(100 * headroom)} % headroom in steady use` : '';
   const rule = `The margin covers the likely peak${free}.`;
   if (unmeasured.length === 0) return `The margin covers the measured error of the models${free}.`;
@@ -159,17 +165,18 @@ export function tierMarginText({ hasGap }: ManagedPlan, headroom = 0): string {
     : `The margin is the error of the models and ${free}.`;
 }
 
+export const MODEL_MARGIN = `CPU ${MODEL_ERROR.cpu}x and memory ${MODEL_ERROR.memory}x; nine in ten measured cases needed at most ${MEASURED_ERROR.cpu}x and ${MEASURED_ERROR.memory}x.`;
+
 export function marginLines({
   margin,
   isExtrapolated,
   hasOrdinaryCpus,
-  unmeasured = [],
-}: Margins): string[] {
-  const model = `CPU ${MODEL_ERROR.cpu}x and memory ${MODEL_ERROR.memory}x; nine in ten measured cases needed at most ${MEASURED_ERROR.cpu}x and ${MEASURED_ERROR.memory}x.`;
+  unmeasured,
+}: MarginSummary): string[] {
   if (margin === undefined)
-    return unmeasured.length === 0 ? [model] : [model, marginText({ unmeasured })];
+    return unmeasured.length === 0 ? [MODEL_MARGIN] : [MODEL_MARGIN, marginText({ unmeasured })];
   return [
-    `${model} API servers get ${margin.memory}x the memory and ${margin.cores.toFixed(1)} more cores.`,
+    `${MODEL_MARGIN} API servers get ${margin.memory}x the memory and ${margin.cores.toFixed(1)} more cores.`,
     `With each published cluster left out in turn, the margin covers ${FLEET_COVERAGE.cpu.join(' of ')} on CPU and ${FLEET_COVERAGE.memory.join(' of ')} on memory.`,
     ...(isExtrapolated ? [LOAD_TEST] : []),
     ...(hasOrdinaryCpus ? [ORDINARY_CPUS] : []),
@@ -197,9 +204,9 @@ export function publishedTable({ limits }: ManagedPlan, count = Infinity): Table
 }
 
 export function tierParts(managed: ManagedPlan): Paragraphs[] {
-  const { note, fits } = managed;
+  const { note, fit } = managed;
   return [
-    paragraphs('Plan', note && fits ? [note] : []),
+    paragraphs('Plan', note && fit !== 'exceeds' ? [note] : []),
     paragraphs('Caution', unknownLines(managed)),
   ];
 }
@@ -242,11 +249,27 @@ export function firstRemedy(diagnosis: Diagnosis | undefined): Remedy | undefine
   return remediesOf(diagnosis?.causes ?? [])[0] ?? diagnosis?.room?.remedy;
 }
 
-/** The warnings are about this scenario. The other cautions hold for most plans. */
-export function planNotes(warnings: readonly string[], cautions: readonly string[]): AnswerNote[] {
-  return [...new Set([...warnings, ...cautions])].map((text) =>
-    warnings.includes(text)
-      ? { label: 'Caution', text, isProminent: true }
-      : { label: 'Caution', text, isProminent: false, heading: 'Cautions' },
+export function planNotes(notes: readonly PlanNote[]): AnswerNote[] {
+  return distinctNotes(notes).map((note) => ({
+    label: 'Caution',
+    ...note,
+    ...(!note.isProminent && { heading: 'Cautions' }),
+  }));
+}
+
+/** One fact after the words that introduce it. It is left out without a text. */
+export function detail(
+  lead: string,
+  ...texts: readonly (string | false | undefined)[]
+): Paragraphs {
+  return paragraphs(
+    'Detail',
+    ledBy(
+      lead,
+      texts.map((text) => text || ''),
+    ),
   );
 }
+
+/** The command that repeats an answer, and the files that it wrote. */
+export type AnswerOrigin = Pick<Details, 'command' | 'files'>;

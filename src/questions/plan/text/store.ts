@@ -1,4 +1,5 @@
 /** The answer of a plan whose database fills up within its uptime, and the load of its CronJobs. */
+
 import type { StoreForecast } from '../../../analyze/cluster/store-forecast.ts';
 import {
   type Answer,
@@ -10,28 +11,21 @@ import {
 } from '../../../output/answer.ts';
 import { formatSeconds } from '../../../output/format.ts';
 import { fullClause, storeExplanation } from '../../../output/store-text.ts';
-import type { SizeAnswer } from '../capacity/result.ts';
-import { hostsText, numberText, quotaWarnings, settingText } from './plan-text.ts';
+import type { CronJobs } from '../demand/cron-bursts.ts';
+import type { ManagedPlan } from '../limits/managed.ts';
+import { numberText } from './plan-text.ts';
 
+/** `instead` says how to keep everything. */
 export function piledUpAnswer(
   store: StoreForecast,
   notes: readonly AnswerNote[],
-  { managed, plan }: Pick<SizeAnswer, 'managed' | 'plan'> = {},
+  instead: readonly string[] = [],
 ): Answer {
-  const canKeep = !managed && plan?.fits && store.lastingBytesPerSecond === 0;
-  const needs =
-    plan && [hostsText(plan.size), ...(plan.settings ?? []).map(settingText)].join('; ');
   return {
     verdict: span(`Does not fit (exit 99): ${fullClause(store)}.`, 'bad'),
     diagnosis: storeExplanation(store),
     blocks: [
-      paragraphs(
-        'Try',
-        ledBy(
-          'or',
-          canKeep ? [`keep everything, with ${needs}.`, ...quotaWarnings(plan.limits)] : [],
-        ),
-      ),
+      paragraphs('Try', ledBy('or', instead)),
       paragraphs('Note', store.assumptions.slice(0, 1), 'warn'),
     ],
     // Without a plan, its cautions would only hide the cause.
@@ -40,10 +34,10 @@ export function piledUpAnswer(
   };
 }
 
-export function cronParts({
-  cronJobs,
-  managed,
-}: Pick<SizeAnswer, 'cronJobs' | 'managed'>): Paragraphs[] {
+export function cronParts(
+  cronJobs: CronJobs | undefined,
+  managed: ManagedPlan | undefined,
+): Paragraphs[] {
   if (!cronJobs?.burstPods) return [];
   const { meanPodsPerSecond, burstPods, keptJobs, burstSeconds, qps } = cronJobs;
   const rates = (managed?.limits ?? []).flatMap(({ unit, value }) =>

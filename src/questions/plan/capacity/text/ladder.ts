@@ -1,11 +1,12 @@
 /** What `capacity` adds for a disk or a link: the harms beyond the limit, and real disks. */
 
-import { type Block, kept, ledBy, paragraphs, table } from '../../../../output/answer.ts';
+import { type Block, kept, paragraphs, table } from '../../../../output/answer.ts';
 import { effectClauses } from '../../../../output/diagnosis/condition-text.ts';
 import { formatSeconds } from '../../../../output/format.ts';
+import { detail } from '../../text/plan-text.ts';
 import { FSYNC_P99_SECONDS_MAX } from '../estimate.ts';
 import type { Rung } from '../ladder.ts';
-import type { CapacityAnswer } from '../result.ts';
+import type { SearchedCapacity } from '../result.ts';
 import { failure, valueText } from './steps-table.ts';
 
 const HARMS: Readonly<Record<Rung['harm'], string>> = {
@@ -14,7 +15,7 @@ const HARMS: Readonly<Record<Rung['harm'], string>> = {
   leader: "etcd's leader changes",
 };
 
-export function ladderTable({ ladder = [], row, descending, fsync }: CapacityAnswer): Block {
+export function ladderTable({ ladder, row, descending, fsync }: SearchedCapacity): Block {
   const cell = (rung: Rung): string => {
     const [without, from] = [rung.without, rung.from].map((value) => valueText(row, value));
     if (from === '') return `not ${descending ? 'down' : 'up'} to ${without}`;
@@ -29,7 +30,7 @@ export function ladderTable({ ladder = [], row, descending, fsync }: CapacityAns
   return table([fsync ? 'by p99 of fsync' : 'what happens', ...states], rows);
 }
 
-export function fsyncParagraphs({ fsync }: CapacityAnswer): Block[] {
+function fsyncParagraphs({ fsync }: SearchedCapacity): Block[] {
   if (fsync === undefined) return [];
   const [p99, median] = [fsync.p99Seconds, fsync.medianSeconds].map((one) => formatSeconds(one));
   const guidance = `etcd recommends a p99 below ${FSYNC_P99_SECONDS_MAX * 1000} ms`;
@@ -43,27 +44,31 @@ export function fsyncParagraphs({ fsync }: CapacityAnswer): Block[] {
 }
 
 /** What the table of other searches has in its last row. */
-export function ladderParagraphs(answer: CapacityAnswer): Block[] {
-  if (answer.ladder === undefined) return [];
+function ladderParagraphs(answer: SearchedCapacity): Block[] {
+  if (answer.ladder.length === 0) return [];
   const { lift } = failure(answer);
   const [low, high] = [answer.row.low, answer.row.high].map((end) => valueText(answer.row, end));
   const range = `${low} to ${high}, over samples of the model's constants.`;
   return [
     // The remedy for a slow disk is the faster one that the plan names.
     paragraphs('Try', [lift && !answer.fsync ? `${lift}.` : '']),
-    paragraphs('Detail', ledBy('the limit is', low && low !== high ? [range] : [])),
+    detail('the limit is', low && low !== high && range),
   ];
 }
 
-export function conditionalPlanParagraphs({
-  conditions = [],
-  row,
-  recommended,
-}: CapacityAnswer): Block[] {
+function conditionalPlanParagraphs({ conditions, row, recommended }: SearchedCapacity): Block[] {
   return conditions.map((one) => {
     const { when, value, hint = '' } = one;
     const lower = value === '' ? 'no tried value passes' : `plan for ${valueText(row, value)}`;
     const found = value === recommended ? effectClauses(one).at(-1) : lower;
     return paragraphs('Caution', [`${when}, ${found}. ${hint}`.trim()], 'warn');
   });
+}
+
+export function beyondLimit(answer: SearchedCapacity): Block[] {
+  return [
+    ...fsyncParagraphs(answer),
+    ...ladderParagraphs(answer),
+    ...conditionalPlanParagraphs(answer),
+  ];
 }

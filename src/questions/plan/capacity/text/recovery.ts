@@ -1,19 +1,20 @@
 /** Puts the limit of recovery from a fault before the steady answer of `capacity`. */
 
-import { type Answer, abridged, kept, ledBy, paragraphs, span } from '../../../../output/answer.ts';
+import { type Answer, abridged, kept, paragraphs, span } from '../../../../output/answer.ts';
 import {
   loopText,
   patientText,
   recoveryPhrase,
 } from '../../../../output/diagnosis/recovery-text.ts';
 import { blocksOf } from '../../../../output/render/views.ts';
-import type { CapacityAnswer } from '../result.ts';
+import { detail } from '../../text/plan-text.ts';
+import type { FoundCapacity } from '../result.ts';
 import { settingAt, valueText } from './steps-table.ts';
 
-export function withRecoveryLimit(steady: Answer, answer: CapacityAnswer): Answer {
+export function withRecoveryLimit(steady: Answer, answer: FoundCapacity): Answer {
   const { recovery, row, descending } = answer;
   if (recovery === undefined) return steady;
-  const { fault, good, bad, atGood, atBad, cpuFactor = 1, patientLoads } = recovery;
+  const { fault, good, bad, atGood, atBad, cpuFactor, patientLoads } = recovery;
   const value = (text: string): string => valueText(row, text);
   const named = (text: string): string => settingAt(answer, text);
   const limit = `The steady limit is ${value(row.good)}${row.bad === '' ? ' or beyond' : ''}.`;
@@ -41,7 +42,7 @@ export function withRecoveryLimit(steady: Answer, answer: CapacityAnswer): Answe
     diagnosis: [
       kept(paragraphs('Effect', outcomes)),
       paragraphs('Detail', remarks),
-      paragraphs('Detail', ledBy('without the fault:', [steady.verdict.text])),
+      detail('without the fault:', steady.verdict.text),
       ...(steady.diagnosis ?? []),
     ],
     // A screen has no room for the table of the steady limit.

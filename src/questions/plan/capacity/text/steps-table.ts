@@ -14,7 +14,8 @@ import { REJECTED_CALLS } from '../../../../scenario/short-names/faults.ts';
 import type { PlanLimit } from '../../limits/limits.ts';
 import { amountText, firstRemedy, settingText } from '../../text/plan-text.ts';
 import { P99_PREFIX } from '../question.ts';
-import type { CapacityAnswer, CapacityRow, CapacityStep } from '../result.ts';
+import type { CapacityRow, CapacityStep, FoundCapacity } from '../result.ts';
+import { runsOf } from '../result.ts';
 
 interface Row {
   readonly value: string;
@@ -44,10 +45,11 @@ export function valueText({ path }: CapacityRow, value: string): string {
 }
 
 /** A value of the search, as `--set` takes it. */
-export function settingAt({ row, fsync }: CapacityAnswer, value: string): string {
+export function settingAt(answer: FoundCapacity, value: string): string {
+  const { row } = answer;
   const text = valueText(row, value);
   if (row.path === GROW_PATH) return `${text} the scenario`;
-  return `${row.path}=${fsync === undefined ? '' : P99_PREFIX}${text}`;
+  return `${row.path}=${runsOf(answer).fsync ? P99_PREFIX : ''}${text}`;
 }
 
 /** The first flag of each component is enough here. The details have the whole setting. */
@@ -92,14 +94,16 @@ function clockHarm(miss: ThresholdResult): string {
 }
 
 /** What the first failing run showed. */
-export function failure(answer: CapacityAnswer): Pick<Row, 'what' | 'lift'> {
-  const { oomKilled, ends, missingPods, diagnosis, bottlenecks = [] } = answer;
+export function failure(answer: FoundCapacity): Pick<Row, 'what' | 'lift'> {
+  const { failing, isClockError } = runsOf(answer);
+  const { oomKilled, thresholds: ends = [], missingPods = 0, diagnosis } = failing ?? {};
+  const { bottlenecks } = answer;
   const remedy = firstRemedy(diagnosis);
   const cause = diagnosis?.causes[0]?.kind;
   const full = remedy ? undefined : bottlenecks.find(({ used }) => used >= SATURATED)?.kind;
   const resource = cause === 'host-memory' ? 'memory' : cause === 'cpu' ? cause : full;
   const lift = (resource && HARDWARE[resource]?.[1]) ?? (remedy ? flagText(remedy) : '');
-  if (answer.isClockError && ends.length > 0 && !oomKilled)
+  if (isClockError && ends.length > 0 && !oomKilled)
     return { what: clockHarm(ends[0]), lift: 'synchronized clocks' };
   if (oomKilled) return { what: 'out of memory', lift: lift || 'more memory' };
   const pods = `${formatCount(missingPods)} pods are not created or not scheduled`;
@@ -108,21 +112,21 @@ export function failure(answer: CapacityAnswer): Pick<Row, 'what' | 'lift'> {
 }
 
 /** The planned value, unless another row already says what ends there. */
-function plannedRows(answer: CapacityAnswer, others: readonly Row[]): Row[] {
-  const { recommended: value, recommendedCluster, steps = [], lowered } = answer;
-  if (!value || answer.isClockError || others.some((row) => row.value === value)) return [];
-  const step = steps.find((one) => one.effect === 'margin' && one.value === value);
-  const what = lowered ? 'the last value that passes its checks' : USED_UP;
-  return [step ? rowOf(step) : { value, nodes: recommendedCluster?.nodes, what, lift: '' }];
+function plannedRows(answer: FoundCapacity, others: readonly Row[]): Row[] {
+  const { recommended: value, plan } = answer;
+  if (!value || runsOf(answer).isClockError || others.some((row) => row.value === value)) return [];
+  const step = plan?.scaled?.steps.find((one) => one.effect === 'margin' && one.value === value);
+  const what = plan?.lowered ? 'the last value that passes its checks' : USED_UP;
+  return [step ? rowOf(step) : { value, nodes: plan?.cluster?.nodes, what, lift: '' }];
 }
 
 /** The rows after the plan. With full runs, the last one is their limit and not the estimate's. */
-function laterRows(answer: CapacityAnswer): Row[] {
-  const { row, steps = [], cluster, isEstimate, managed } = answer;
+function laterRows(answer: FoundCapacity): Row[] {
+  const { row, cluster, isEstimate, plan } = answer;
   const end = { value: row.good || row.bad, nodes: cluster?.nodes };
-  const reached = steps.filter(({ effect }) => effect !== 'margin');
+  const reached = plan?.scaled?.steps.filter(({ effect }) => effect !== 'margin') ?? [];
   const searchEnd = { ...end, what: 'the search ends; nothing fails', lift: '' };
-  if (managed) return [...(row.bad === '' ? [searchEnd] : []), ...reached.map(rowOf)];
+  if (plan?.managed) return [...(row.bad === '' ? [searchEnd] : []), ...reached.map(rowOf)];
   const earlier = reached.filter(({ effect, nodes }) => effect !== 'full' && nodes < end.nodes!);
   if (row.bad === '') return [...earlier.map(rowOf), searchEnd];
   const full = isEstimate ? reached.find(({ effect }) => effect === 'full') : undefined;
@@ -135,13 +139,13 @@ function laterRows(answer: CapacityAnswer): Row[] {
   return [...earlier.map(rowOf), { ...last, what: `${last.what}${range}` }];
 }
 
-export function stepsTable(answer: CapacityAnswer): Block[] {
+export function stepsTable(answer: FoundCapacity): Block[] {
   const { row } = answer;
   if (row.good === '' && row.bad === '') return [];
   const later = laterRows(answer);
   const isGrown = row.path === GROW_PATH;
   const rows = [...plannedRows(answer, later), ...later];
-  if (answer.steps) rows.sort((a, b) => (a.nodes ?? 0) - (b.nodes ?? 0));
+  if (answer.plan?.scaled) rows.sort((a, b) => (a.nodes ?? 0) - (b.nodes ?? 0));
   const heads = isGrown ? ['growth', 'nodes'] : [isNodeCount(row.path) ? 'nodes' : 'value'];
   const cells = rows.map(({ value, nodes = '', isBeyond, what, lift }) => {
     const count = `${isBeyond ? '> ' : ''}${grouped(`${nodes}`)}`;

@@ -11,13 +11,13 @@ import {
 } from '../../../../output/answer.ts';
 import { runsText } from '../../../../output/answer-lines.ts';
 import { causesSection } from '../../../../output/causes.ts';
-import { type CsvFile, csvFile } from '../../../../output/csv-files.ts';
 import { formatShare } from '../../../../output/format.ts';
 import { storeSections } from '../../../../output/store-text.ts';
-import type { SizeAnswer, SizeRow } from '../../capacity/result.ts';
 import { growthSections } from '../../pictures/growth.ts';
+import { declineLines } from '../../text/declined.ts';
 import { forecastBlocks } from '../../text/forecast.ts';
 import {
+  detail,
   estimateEvidence,
   hostsText,
   limitLines,
@@ -26,67 +26,47 @@ import {
   recoveryLines,
   sourceLines,
 } from '../../text/plan-text.ts';
-import { sizeTable, THRESHOLDS_WORD } from '../table.ts';
+import type { SizeResult, SizeRow } from '../result.ts';
+import { rowsOf, THRESHOLDS_WORD } from '../table.ts';
 
-export interface SizeFindings extends SizeAnswer {
-  readonly command: string;
-}
-
-function evidenceOf({
-  isEstimate,
-  estimate,
-  declined,
-  size,
-  seeds,
-  seconds,
-}: SizeAnswer): string[] {
-  const none = declined === undefined ? [] : [`No estimate: ${declined}.`];
-  if (isEstimate) return estimate ? estimateEvidence(estimate.fromNodes) : none;
+function evidenceOf(result: SizeResult): string[] {
+  const { fromNodes, declined, size } = result;
+  if (result.isEstimate) return fromNodes ? estimateEvidence(fromNodes) : declineLines(declined);
+  const { seeds, seconds, estimate } = result;
   const up = size.hosts === 1 ? '' : ` with ${size.hosts - 1} of the ${size.hosts} hosts up`;
   const runs = `${runsText(seeds, seconds)}${up}.`;
-  if (estimate === undefined) return [runs, ...none];
+  if (estimate === undefined) return [runs, ...declineLines(declined)];
   const estimated = `The estimate was ${loadText(estimate.steady)} in steady state`;
   if (hostsText(estimate.size) === hostsText(size)) return [runs, `${estimated}.`];
   return [runs, `${estimated}. The full runs overrule its size: ${hostsText(estimate.size)}.`];
 }
 
-/** The reasons behind the plan, as the page shows them too. */
-export function planBlocks(answer: SizeAnswer): Block[] {
-  const { size, headroom, managed, cluster, failovers, use } = answer;
-  const plan = managed ? undefined : answer.plan;
-  const down = size.hosts === 1 || managed ? '' : ', with one host down';
+function hostBlocks(result: SizeResult, down: string): Block[] {
+  const { plan, size, cluster, use } = result;
+  const failovers = result.isEstimate ? [] : result.failovers;
   const peak = `in a restart${size.hosts === 1 ? '' : ' or after a crash'}`;
   return [
-    paragraphs('Detail', [
-      `the goal is that thresholds pass and ${formatShare(headroom)} stays free${down}.`,
-    ]),
-    paragraphs(
-      'Detail',
-      ledBy(
-        'in steady state:',
-        plan ? [`${loadText(plan.steady)} on the busiest host${down}.`] : [],
-      ),
-    ),
-    paragraphs(
-      'Detail',
-      ledBy('at the peak:', plan && cluster ? [`${loadText(plan.peak)}, ${peak}.`] : []),
-    ),
+    detail('in steady state:', `${loadText(plan.steady)} on the busiest host${down}.`),
+    detail('at the peak:', cluster && `${loadText(plan.peak)}, ${peak}.`),
     paragraphs('Recovery', [
-      ...(plan && cluster ? recoveryLines(size.hosts, plan.recoverySeconds, failovers) : []),
-      plan?.isRecoveryBound ? 'The recovery time sets the number of cores.' : '',
+      ...(cluster ? recoveryLines(size.hosts, plan.recoverySeconds, failovers) : []),
+      plan.isRecoveryBound ? 'The recovery time sets the number of cores.' : '',
     ]),
-    paragraphs('Assumed', ledBy('margin:', plan ? marginLines(plan) : [])),
-    paragraphs('Detail', ledBy('settings:', limitLines(plan?.limits))),
-    paragraphs(
-      'Detail',
-      ledBy(
-        'the disk:',
-        plan ? [`Simulated with the profile ${size.disk}, ${formatShare(use.disk)} used.`] : [],
-      ),
-    ),
-    paragraphs('Detail', managed ? sourceLines(managed) : []),
-    paragraphs('Detail', ledBy('evidence:', evidenceOf(answer))),
-    ...forecastBlocks(answer.forecast),
+    paragraphs('Assumed', ledBy('margin:', marginLines(plan))),
+    detail('settings:', ...limitLines(plan.limits)),
+    detail('the disk:', `Simulated with the profile ${size.disk}, ${formatShare(use.disk)} used.`),
+  ];
+}
+
+/** The reasons behind the plan, as the page shows them too. */
+export function planBlocks(result: SizeResult): Block[] {
+  const { size, headroom, managed } = result;
+  const down = size.hosts === 1 || managed ? '' : ', with one host down';
+  return [
+    detail('the goal is', `that thresholds pass and ${formatShare(headroom)} stays free${down}.`),
+    ...(managed ? [paragraphs('Detail', sourceLines(managed))] : hostBlocks(result, down)),
+    detail('evidence:', ...evidenceOf(result)),
+    ...forecastBlocks(result.forecast),
   ];
 }
 
@@ -99,15 +79,11 @@ function triedTable(rows: readonly SizeRow[]): Block {
   return table(['tried', 'disk', 'run', 'result', ...used], cells);
 }
 
-export function sizeFile({ rows }: Pick<SizeFindings, 'rows'>): CsvFile {
-  return csvFile(sizeTable, () => rows);
-}
-
-export function sizeSections(answer: SizeAnswer): Section[] {
-  const { managed, rows, store, causes } = answer;
+export function sizeSections(answer: SizeResult): Section[] {
+  const { managed, store, causes } = answer;
   return [
     section('Plan', ...planBlocks(answer)),
-    section('Sizes tried', triedTable(managed ? [] : rows)),
+    section('Sizes tried', triedTable(managed ? [] : rowsOf(answer))),
     ...storeSections(store),
     causesSection(causes),
     ...growthSections([answer]),

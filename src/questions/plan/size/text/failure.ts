@@ -5,10 +5,10 @@ import { tryText } from '../../../../output/diagnosis/cause-text.ts';
 import { failoverText } from '../../../../output/drills/impact-text.ts';
 import { formatCount } from '../../../../output/format.ts';
 import { fullClause } from '../../../../output/store-text.ts';
-import type { SizeAnswer } from '../../capacity/result.ts';
 import { isExceeded } from '../../limits/limits.ts';
 import type { ManagedPlan } from '../../limits/managed.ts';
 import { GIB, OS_GIB } from '../../limits/margin.ts';
+import { declineText } from '../../text/declined.ts';
 import {
   amountText,
   amountTexts,
@@ -18,10 +18,12 @@ import {
   providerName,
 } from '../../text/plan-text.ts';
 import { runtimeAdvice, runtimeText } from '../../text/runtime.ts';
-import type { HostPlan } from '../hosts.ts';
+import type { SizeResult } from '../result.ts';
+import { failsAsWritten } from '../result.ts';
 
 /** The limit of the largest offer that the cluster exceeds. */
-function exceededText({ size, peak, order, isRecoveryBound, runtime }: HostPlan): string {
+function exceededText({ size, plan }: SizeResult): string {
+  const { peak, order, isRecoveryBound, runtime } = plan;
   const largest = order
     ? `the largest instance in our table, ${order.instance},`
     : 'the largest size';
@@ -43,13 +45,8 @@ function exceededTier({ limits: [limit], provider }: ManagedPlan): string {
   return `${limit.name}: the cluster has ${used}${margin}, and ${providerName(provider)} allows ${value}${condition}.`;
 }
 
-/** There is a plan, but the scenario cannot work without its settings. */
-export function failsAsWritten({ verdict, exceeded = [] }: SizeAnswer): boolean {
-  return verdict !== 'bad' && exceeded.length > 0;
-}
-
-export function failureLines(answer: SizeAnswer): string[] {
-  const settings = (answer.exceeded ?? []).map((limit) => {
+export function failureLines(answer: SizeResult): string[] {
+  const settings = answer.exceeded.map((limit) => {
     const [value, required] = [limit.value, limit.required].map((one) => amountText(one, limit));
     const { remedy, component, setting } = limit;
     const name = remedy?.real?.[0].place === 'config' ? remedy.setting : `${component} ${setting}`;
@@ -59,14 +56,18 @@ export function failureLines(answer: SizeAnswer): string[] {
 }
 
 /** What failed, with the diagnosis first. */
-function planFailures(answer: SizeAnswer): string[] {
-  const { verdict, managed, plan, failovers = [], missed, missingPods, fullest, declined } = answer;
+function planFailures(answer: SizeResult): string[] {
+  const { verdict, managed, plan, declined } = answer;
   if (verdict === 'good') return [];
   if (answer.store?.full?.isPiledUp) return [`${fullClause(answer.store)}.`];
-  if (managed?.fits === false) return [exceededTier(managed)];
+  if (managed?.fit === 'exceeds') return [exceededTier(managed)];
   if (answer.isEstimate && verdict === 'undecided')
-    return [`the cluster is too large to simulate${declined ? `, and ${declined}` : ''}.`];
-  if (plan?.fits === false) return [exceededText(plan)];
+    return [
+      `the cluster is too large to simulate${declined ? `, and ${declineText(declined)}` : ''}.`,
+    ];
+  if (plan.fit === 'exceeds') return [exceededText(answer)];
+  if (answer.isEstimate) return [];
+  const { failovers, missed, missingPods, fullest } = answer;
   const cause = diagnosisText(answer.diagnosis);
   const lines = [
     ...(cause === '' ? [] : [cause]),
@@ -80,13 +81,14 @@ function planFailures(answer: SizeAnswer): string[] {
   return isOpen ? [...lines, `The fullest resource: ${resourceText(fullest)}.`] : lines;
 }
 
-export function tryLines({ verdict, managed, plan, diagnosis, isEstimate }: SizeAnswer): string[] {
+export function tryLines(answer: SizeResult): string[] {
+  const { verdict, managed, plan, isEstimate } = answer;
   if (verdict === 'good') return [];
-  if (managed?.fits === false) return [`${managed.limits[0].reduce}. ${managed.beyond}`];
+  if (managed?.fit === 'exceeds') return [`${managed.limits[0].reduce}. ${managed.beyond}`];
   if (isEstimate && verdict === 'undecided') return [];
-  if (plan?.fits === false)
+  if (plan.fit === 'exceeds')
     return [plan.runtime ? runtimeAdvice(plan.runtime) : 'split the cluster.'];
-  const remedy = firstRemedy(diagnosis);
+  const remedy = answer.isEstimate ? undefined : firstRemedy(answer.diagnosis);
   if (remedy !== undefined) return [tryText(remedy)];
   return verdict === 'undecided' ? ['raise `horizon` or --seeds-max.'] : [];
 }

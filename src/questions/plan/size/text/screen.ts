@@ -23,7 +23,8 @@ import { survivalText } from '../../../../output/drills/impact-text.ts';
 import { formatBytes } from '../../../../output/format.ts';
 import { storeWarning } from '../../../../output/store-text.ts';
 import { ORDINARY_CPU_SPEED } from '../../../../scenario/fields/cpu-speed.ts';
-import type { SizeAnswer } from '../../capacity/result.ts';
+import type { PlanNote } from '../../cautions.ts';
+import { warning, when } from '../../cautions.ts';
 import { GIB, OS_GIB } from '../../limits/margin.ts';
 import { contentsParts } from '../../text/contents.ts';
 import { drillParagraphs, withOutages } from '../../text/drills.ts';
@@ -45,20 +46,21 @@ import {
   tierText,
 } from '../../text/plan-text.ts';
 import { cronParts, piledUpAnswer } from '../../text/store.ts';
-import type { HostPlan, HostSize } from '../hosts.ts';
-import { failsAsWritten, failureLines, tryLines } from './failure.ts';
+import type { SizePlan } from '../result.ts';
+import { failsAsWritten, type SizeResult } from '../result.ts';
+import { failureLines, tryLines } from './failure.ts';
 
-function subjectOf({ cluster, profile, name }: SizeAnswer): string {
+function subjectOf({ cluster, profile, name }: SizeResult): string {
   if (cluster === undefined) return name;
   return `${clusterText(cluster)}${profile === undefined ? '' : ` (${profile} profile)`}`;
 }
 
-function offerOf({ managed, size }: SizeAnswer): string {
+function offerOf({ managed, size }: SizeResult): string {
   return managed ? tierText(managed) : hostsText(size);
 }
 
 /** A plan beyond these limits is simulated, but nobody supports it. */
-function unsupportedText({ cluster, managed }: SizeAnswer): string {
+function unsupportedText({ cluster, managed }: SizeResult): string {
   const [beyond] = (['nodes', 'pods'] as const).filter(
     (what) => !managed && (cluster?.[what] ?? 0) > SUPPORTED_LIMITS[what],
   );
@@ -66,7 +68,7 @@ function unsupportedText({ cluster, managed }: SizeAnswer): string {
   return `. But Kubernetes supports only ${grouped(`${SUPPORTED_LIMITS[beyond]}`)} ${beyond}: split the cluster`;
 }
 
-function sizeHeadline(answer: SizeAnswer): string {
+function sizeHeadline(answer: SizeResult): string {
   const { verdict, managed, plan } = answer;
   const found = `${offerOf(answer)} for ${subjectOf(answer)}`;
   if (failsAsWritten(answer)) return `Needs a setting (exit 99): ${found}`;
@@ -75,19 +77,18 @@ function sizeHeadline(answer: SizeAnswer): string {
       ? `${found}: ${tightTexts(managed).long}`
       : found + unsupportedText(answer);
   if (verdict === 'undecided') return `Inconclusive (exit 98): ${found}, but no run confirms it`;
-  const provider = managed?.provider ?? plan?.order?.provider;
+  const provider = managed?.provider ?? plan.order?.provider;
   const what = `${provider ? `${providerName(provider)} ` : ''}${managed ? 'tier' : 'size'}`;
-  const offers = (managed ?? plan)?.fits === false ? what : 'size';
+  const offers = (managed ?? plan).fit === 'exceeds' ? what : 'size';
   return `No ${offers} is enough (exit 99) for ${subjectOf(answer)}`;
 }
 
 /** What to order: size, IOPS, throughput, and without a volume type the fsync latency. */
-export function diskFigures({ order, disk }: HostPlan): string[] {
+export function diskFigures({ order, disk }: SizePlan): string[] {
   if (order?.volume) {
     const { sizeGiB, iops, throughput } = order.volume;
     return [`${sizeGiB} GiB`, `${numberText(iops)} IOPS`, throughput];
   }
-  if (disk === undefined) return [];
   const latency = `p99 fsync at most ${Number((1e3 * disk.fsyncP99Seconds).toPrecision(2))} ms`;
   return [
     `${disk.sizeGiB} GiB`,
@@ -98,134 +99,109 @@ export function diskFigures({ order, disk }: HostPlan): string[] {
 }
 
 /** Simulated use, likely real use, use with margin and headroom, and what the hosts have. */
-export function hostsTable(plan: HostPlan, size: HostSize): Table {
-  const { peak, likely, needed, fits, hasOrdinaryCpus } = plan;
-  const steady = likely?.steadyHigh;
+export function hostsTable({ plan, size }: SizeResult): Table {
+  const { peak, likely, needed, fit, hasOrdinaryCpus } = plan;
   const text = (value: number): string =>
     numberText(Number(value.toPrecision(value < 100 ? 2 : 3)));
   const cells = (of: 'cores' | 'bytes', unit: number): string[] => [
     text(peak[of] / unit),
-    ...(likely
-      ? [`${text(likely.low[of] / unit)} to ${text(Math.max(likely.high[of], peak[of]) / unit)}`]
-      : []),
-    ...(steady ? [`up to ${text(steady[of] / unit)}`] : []),
+    `${text(likely.low[of] / unit)} to ${text(Math.max(likely.high[of], peak[of]) / unit)}`,
+    `up to ${text(likely.steadyHigh[of] / unit)}`,
     text(needed[of] / unit),
   ];
+  const speed = hasOrdinaryCpus ? ` (speed ${ORDINARY_CPU_SPEED})` : '';
   const rows = [
-    [
-      `vCPUs${hasOrdinaryCpus ? ` (speed ${ORDINARY_CPU_SPEED})` : ''}`,
-      ...cells('cores', 1),
-      `${size.cores}`,
-    ],
+    [`vCPUs${speed}`, ...cells('cores', 1), `${size.cores}`],
     ['memory', ...[...cells('bytes', GIB), numberText(size.memoryGiB)].map((one) => `${one} GiB`)],
   ];
-  const heads = [
-    'simulated peak',
-    ...(likely ? ['likely real peak'] : []),
-    ...(steady ? ['steady use'] : []),
-    'with margin',
-    fits ? 'host' : 'largest host',
-  ];
+  const host = fit === 'exceeds' ? 'largest host' : 'host';
+  const heads = ['simulated peak', 'likely real peak', 'steady use', 'with margin', host];
   return table(['', ...heads.map(right)], rows);
 }
 
-function alternativeText(other: NonNullable<HostPlan['alternative']>): string {
+function alternativeText(other: NonNullable<SizePlan['alternative']>): string {
   const instance = other.instance ? ` (${other.instance})` : '';
   return `${hostsText(other)}${instance}, with --hosts ${other.hosts}`;
 }
 
-function databaseLines({ database }: HostPlan): string[] {
-  if (database === undefined) return [];
-  const [size, quota] = [database.bytes, database.quotaBytes].map((bytes) => formatBytes(bytes));
-  return [`etcd's database: ${size}, with a quota of ${quota}`];
+function orderedText({ size, plan }: SizeResult): string {
+  return [hostsText(size), ...plan.settings.map(settingText)].join('; ');
 }
 
-function hostParts({ plan, size, verdict }: SizeAnswer): Part[] {
-  if (plan === undefined) return [];
-  const { order, settings = [], fits, alternative } = plan;
-  const disk = diskFigures(plan).join(', ');
-  const volume = `${order?.instance}, with a ${order?.volume?.name} volume for etcd: ${disk}`;
+function hostParts(result: SizeResult): Part[] {
+  const { plan, verdict } = result;
+  const { order, settings, fit, alternative, database } = plan;
+  if (verdict === 'bad')
+    return [
+      paragraphs('Tried', fit === 'exceeds' ? [] : [orderedText(result)]),
+      hostsTable(result),
+    ];
   const offer = order
-    ? paragraphs('Plan', [`on ${providerName(order.provider)}, ${volume}`])
-    : paragraphs('Plan', [`a disk for etcd: ${disk}`]);
+    ? `on ${providerName(order.provider)}, ${order.instance}, with a ${order.volume?.name} volume`
+    : 'a disk';
+  const [bytes, quota] = [database.bytes, database.quotaBytes].map((one) => formatBytes(one));
   return [
-    ...(verdict === 'bad' ? [] : [offer]),
-    paragraphs(
-      'Plan',
-      ledBy('or', alternative && verdict !== 'bad' ? [alternativeText(alternative)] : []),
-    ),
-    paragraphs('Plan', verdict === 'bad' ? [] : databaseLines(plan)),
-    paragraphs('Plan', ledBy('set', verdict === 'bad' ? [] : settings.map(settingText))),
-    paragraphs(
-      'Tried',
-      verdict === 'bad' && fits ? [[hostsText(size), ...settings.map(settingText)].join('; ')] : [],
-    ),
-    hostsTable(plan, size),
+    paragraphs('Plan', [`${offer} for etcd: ${diskFigures(plan).join(', ')}`]),
+    paragraphs('Plan', ledBy('or', alternative ? [alternativeText(alternative)] : [])),
+    paragraphs('Plan', [`etcd's database: ${bytes}, with a quota of ${quota}`]),
+    paragraphs('Plan', ledBy('set', settings.map(settingText))),
+    hostsTable(result),
   ];
 }
 
-export function warningsOf({
-  plan,
-  managed,
-  size,
-  cluster,
-  warnings,
-  cautions,
-}: SizeAnswer): string[] {
-  const own = warnings ?? cautions;
+/** The warnings that follow from the plan itself. */
+export function planWarnings({ plan, managed, size, cluster }: SizeResult): PlanNote[] {
   if (managed === undefined)
-    return [
-      ...(size.hosts === 1 && !cluster ? [NO_FAILOVER] : []),
-      ...quotaWarnings(plan?.limits),
-      ...own,
-    ];
-  const quota = plan?.limits.find(({ kind }) => kind === 'etcd size')?.remedy?.setting;
-  const flags = (plan?.settings ?? []).filter(({ setting }) => setting !== quota).map(settingText);
+    return [...when(size.hosts === 1 && !cluster, NO_FAILOVER), ...quotaWarnings(plan.limits)].map(
+      warning,
+    );
+  const quota = plan.limits.find(({ kind }) => kind === 'etcd size')?.remedy?.setting;
+  const flags = plan.settings.filter(({ setting }) => setting !== quota).map(settingText);
   const needs = `With upstream defaults the cluster needs ${flags.join(', ')}. The provider's values are unknown.`;
-  return flags.length === 0 ? [...own] : [needs, ...own];
+  return when(flags.length > 0, warning(needs));
 }
 
-function evidenceText({
-  isEstimate,
-  verdict,
-  use,
-  size,
-  plan,
-  managed,
-  failovers = [],
-}: SizeAnswer): string {
-  if (isEstimate)
+function evidenceText(result: SizeResult): string {
+  const { verdict, use, size, managed } = result;
+  if (result.isEstimate)
     return verdict === 'good' ? 'An estimate; drop --estimate to confirm it.' : 'An estimate.';
   if (verdict !== 'good') return '';
-  if (managed || !plan) return 'A full run confirms it.';
+  if (managed) return 'A full run confirms it.';
   const steady = loadText({
     cores: use.cpu * size.cores,
     bytes: (use.memory * size.memoryGiB - OS_GIB) * GIB,
   });
-  return `A full run confirms it (${steady} in steady use). ${survivalText(failovers)}`.trim();
+  return `A full run confirms it (${steady} in steady use). ${survivalText(result.failovers)}`.trim();
 }
 
-export function marginLine({ managed, plan, headroom }: SizeAnswer): string[] {
-  if (managed) return [tierMarginText(managed, headroom)];
-  return plan ? [marginText(plan, headroom)] : [];
+export function marginLine({ managed, plan, headroom }: SizeResult): string {
+  return managed ? tierMarginText(managed, headroom) : marginText(plan, headroom);
 }
 
-export function sizeTone(answer: SizeAnswer): Tone {
+/** How to keep all that piles up in etcd, if hosts can. */
+function keepingLines(result: SizeResult): string[] {
+  const { managed, plan, store } = result;
+  if (managed || plan.fit === 'exceeds' || store?.lastingBytesPerSecond !== 0) return [];
+  return [`keep everything, with ${orderedText(result)}.`, ...quotaWarnings(plan.limits)];
+}
+
+export function sizeTone(answer: SizeResult): Tone {
   if (failsAsWritten(answer)) return 'bad';
   const isUnsupported = answer.verdict === 'good' && unsupportedText(answer) !== '';
   return answer.fit === 'tight' || isUnsupported ? 'warn' : TONES[answer.verdict];
 }
 
 /** The answer without its details. */
-export function sizeScreen(answer: SizeAnswer): Answer {
-  const { store, managed, cautions, conditions = [] } = answer;
-  const notes = planNotes(warningsOf(answer), cautions);
-  if (store?.full?.isPiledUp) return piledUpAnswer(store, notes, answer);
+export function sizeScreen(answer: SizeResult): Answer {
+  const { store, managed } = answer;
+  const conditions = answer.isEstimate ? [] : answer.conditions;
+  const notes = planNotes([...planWarnings(answer), ...answer.notes]);
+  if (store?.full?.isPiledUp) return piledUpAnswer(store, notes, keepingLines(answer));
   const risks = answer.verdict === 'bad' ? [] : adviceLines(managed);
   const room = roomLines(answer);
   const verdict = withOutages(
     span(sizeHeadline(answer), sizeTone(answer)),
-    answer,
+    answer.drills,
     answer.size.hosts,
   );
   const risksMin = room.length > 0 ? 1 : 2;
@@ -242,12 +218,12 @@ export function sizeScreen(answer: SizeAnswer): Answer {
           ]
         : hostParts(answer)),
       ...conditionParagraphs(conditions),
-      ...drillParagraphs(answer.verdict === 'bad' ? {} : answer),
+      ...(answer.verdict === 'bad' ? [] : drillParagraphs(answer)),
       ...contentsParts(answer),
-      ...assumedParts(answer),
+      ...assumedParts(managed, answer.plan),
       ...storeWarning(store),
-      ...cronParts(answer),
-      paragraphs('Detail', marginLine(answer)),
+      ...cronParts(answer.cronJobs, managed),
+      paragraphs('Detail', [marginLine(answer)]),
     ],
     notes,
     footer: evidenceText(answer),
@@ -255,6 +231,6 @@ export function sizeScreen(answer: SizeAnswer): Answer {
 }
 
 /** The line that `size` prints before it confirms the estimate. */
-export function sizeEstimateLine(answer: SizeAnswer): string {
+export function sizeEstimateLine(answer: SizeResult): string {
   return `Estimate: ${sizeScreen(answer).verdict.text.replace(/\.?$/, '.')}`;
 }

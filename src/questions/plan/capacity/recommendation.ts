@@ -1,0 +1,104 @@
+/** Describes the value that `capacity` tells the user to plan for. */
+
+import { drillsOf } from '../../../analyze/drills/drills.ts';
+import type { Failover } from '../../../analyze/drills/failover.ts';
+import { GROW_PATH } from '../../../scenario/kubernetes/grow.ts';
+import { valueText } from '../../../scenario/syntax/range.ts';
+import { when } from '../cautions.ts';
+import type { ClusterDemand } from '../demand/demand.ts';
+import { withSimulatedPeak } from '../failover.ts';
+import { peakOn, type Supply } from '../limits/growth.ts';
+import type { Fit } from '../limits/limits.ts';
+import { holds } from '../limits/limits.ts';
+import { planTier } from '../limits/managed.ts';
+import { marginSummary } from '../limits/margin.ts';
+import { CapacityEstimate, inRange } from './estimate.ts';
+import { hostsOf, type Planned } from './plan.ts';
+import { growsCluster, type Question } from './question.ts';
+import type { CapacityPlan, FoundCapacity, PlannedUse, Recommendation } from './result.ts';
+
+function useAt(demand: ClusterDemand, supply: Supply, failovers: readonly Failover[]): PlannedUse {
+  const { steady, peak, needed, likely, recoverySeconds } = peakOn(demand, supply);
+  return {
+    steady,
+    peak: withSimulatedPeak(peak, failovers),
+    needed,
+    likely,
+    recoverySeconds: recoverySeconds(hostsOf(supply).cores),
+    ...marginSummary(supply.scenario, demand),
+  };
+}
+
+function scaledPart(
+  { range }: Question,
+  { value, limit }: Planned,
+  estimate: CapacityEstimate,
+  nodes: number,
+): CapacityPlan['scaled'] {
+  const atLowEnd = estimate.growth.limitsAt(estimate.nodesAt(range.low));
+  const short = atLowEnd.find((one) => ['cpu', 'memory'].includes(one.kind) && !holds(one));
+  const isLimit = limit < range.high;
+  return {
+    steps: estimate.steps(),
+    growth: estimate.growth.curve([
+      ...when(value !== null, { label: 'plan for', nodes }),
+      { label: isLimit ? 'limit' : 'end of the range', nodes: estimate.nodesAt(limit), isLimit },
+    ]),
+    lacksMargin: value === null ? short : undefined,
+    isBeyondAdvice: atLowEnd.some((one) => one.isAdvice && one.demand > one.value),
+  };
+}
+
+export function describedPlan(question: Question, planned: Planned): CapacityPlan {
+  const { range, path } = question;
+  const { value, estimate, supply, attempts } = planned;
+  const { scenario, headroom, managed } = supply;
+  const last = attempts.at(-1);
+  const failed = attempts.findLast(({ diagnosis }) => diagnosis);
+  const failovers = last?.failovers ?? [];
+  const demand = last?.demand ?? estimate?.demandAt(value ?? range.low);
+  const { nodes = 0, pods = 0 } = demand ?? {};
+  const grow = path === GROW_PATH ? (value ?? 1) : (scenario.kubernetes?.grow ?? 1);
+  return {
+    hosts: managed ? undefined : hostsOf(supply),
+    managed: managed && demand && planTier(managed, demand, scenario, supply),
+    headroom,
+    use: demand && useAt(demand, supply, failovers),
+    cluster: value && demand && growsCluster(question) ? { nodes, pods, grow } : undefined,
+    drills: managed || question.isClockError ? [] : drillsOf(scenario),
+    failovers,
+    isConfirmed: last && last.verdict === 'good',
+    lowered: failed?.diagnosis && {
+      value: valueText(range, failed.plan),
+      diagnosis: failed.diagnosis,
+      drill: failed.failovers?.at(-1)?.fault,
+    },
+    scaled: estimate && scaledPart(question, planned, estimate, nodes),
+  };
+}
+
+function fitAtStart({ range }: Question, planned: Planned, hasLimit: boolean): Fit | undefined {
+  const { value, descending, estimate, attempts } = planned;
+  if (value !== null && (descending ? value <= range.high : value >= range.low)) return 'fits';
+  // A failed run is more than a lack of headroom, and a range without a failure shows no limit.
+  const hasFailed = attempts.some(({ diagnosis }) => diagnosis);
+  return hasFailed || (value !== null && !estimate && !hasLimit) ? undefined : 'tight';
+}
+
+export function recommendation(
+  question: Question,
+  planned: Planned | undefined,
+  { verdict, row }: Pick<FoundCapacity, 'verdict' | 'row'>,
+): Recommendation {
+  const { value = null, from } = planned ?? {};
+  return {
+    recommended: value === null ? '' : valueText(question.range, value),
+    passesFrom: from === undefined ? undefined : valueText(question.range, from),
+    fit: verdict === 'bad' ? 'exceeds' : planned && fitAtStart(question, planned, row.bad !== ''),
+  };
+}
+
+/** The planned value within the range, or else the easiest one. */
+export function plannedInRange({ range }: Question, planned: Planned | undefined): number {
+  return inRange(range, planned?.value ?? (planned?.descending ? range.high : range.low));
+}

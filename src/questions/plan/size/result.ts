@@ -1,0 +1,130 @@
+/** The result of `size`: its JSON, what the library returns, and what the screen is worded from. */
+
+import type { ConditionResult } from '../../../analyze/causes/conditions.ts';
+import type { Diagnosis } from '../../../analyze/causes/diagnosis.ts';
+import type { ClusterSize } from '../../../analyze/cluster/cluster-size.ts';
+import type { StoreForecast } from '../../../analyze/cluster/store-forecast.ts';
+import type { Drill } from '../../../analyze/drills/drills.ts';
+import type { Failover } from '../../../analyze/drills/failover.ts';
+import type { AddedFigure } from '../../../analyze/figures/added-figures.ts';
+import type { ComponentCauses } from '../../../analyze/runs/component-causes.ts';
+import type { Headroom } from '../../../analyze/verdicts/headroom.ts';
+import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
+import type { ThresholdResult } from '../../../analyze/verdicts/thresholds.ts';
+import type { PlanNote } from '../cautions.ts';
+import type { CronJobs } from '../demand/cron-bursts.ts';
+import type { Decline } from '../demand/declines.ts';
+import type { ComponentForecast } from '../demand/forecast.ts';
+import type { ImpliedContents } from '../demand/implied-contents.ts';
+import type { GrowthCurve } from '../limits/growth.ts';
+import type { ConfiguredLimit, Fit } from '../limits/limits.ts';
+import type { ManagedPlan } from '../limits/managed.ts';
+import type { HostPlan, HostSize, HostUse } from './hosts.ts';
+
+/** What the plan orders and sets, and the use that it is for. */
+export type SizePlan = Omit<HostPlan, 'size' | 'use' | 'causes' | 'forecast'>;
+
+/** The use at `size`: in the last run, or else as estimated. */
+export interface SizeUse {
+  readonly use: HostUse;
+  readonly forecast: readonly ComponentForecast[];
+  readonly causes: readonly ComponentCauses[];
+}
+
+export interface SizeFacts {
+  readonly kind: 'wavetank/size/v1';
+  readonly name: string;
+  readonly verdict: CapacityVerdict;
+  /** Absent if the verdict is `undecided`. */
+  readonly fit?: Fit;
+  /** The answer if the verdict is `good`. Otherwise the last size that was tried. */
+  readonly size: HostSize;
+  readonly plan: SizePlan;
+  /** The answer for a managed control plane. `size` and `plan` are then the simulated hosts. */
+  readonly managed?: ManagedPlan;
+  /** The fraction of CPU, memory and disk that must stay free. */
+  readonly headroom: number;
+  /** The settings of the scenario with which it cannot work on any host. The plan raises them. */
+  readonly exceeded: readonly ConfiguredLimit[];
+  /** All drills of the planned cluster. Those without a result in `failovers` were not run. */
+  readonly drills: readonly Drill[];
+  readonly notes: readonly PlanNote[];
+  /** The figures of `show`. */
+  readonly added: readonly AddedFigure[];
+  /** The node counts of the small runs, if the demand is scaled from them. */
+  readonly fromNodes?: readonly number[];
+  readonly growth?: GrowthCurve;
+  /** Why such scaling is not valid. With `fromNodes`, it gives only a lower bound. */
+  readonly declined?: Decline;
+  /** This member and the following ones need Kubernetes. */
+  readonly cluster?: ClusterSize;
+  /** The profile of `kubernetes.production`. */
+  readonly profile?: string;
+  /** What the plan adds to a scenario that has no add-ons or no load. */
+  readonly contents?: ImpliedContents;
+  /** When etcd is full, of what, and what fixes it. */
+  readonly store?: StoreForecast;
+  readonly cronJobs?: CronJobs;
+}
+
+/** No run at full size has checked it. */
+export interface EstimatedSize extends SizeFacts, SizeUse {
+  readonly isEstimate: true;
+}
+
+/** A row of size.csv. */
+export interface SizeRow {
+  readonly size: HostSize;
+  readonly run: 'estimate' | 'probe' | 'full';
+  readonly verdict: CapacityVerdict;
+  readonly use: HostUse;
+  readonly chosen: boolean;
+  readonly nodes: number;
+}
+
+/** All but `rows` and `estimate` describe the last attempt. */
+export interface SimulatedSize extends SizeFacts, SizeUse {
+  readonly isEstimate: false;
+  readonly rows: readonly SizeRow[];
+  /** What the small runs gave, before any attempt. */
+  readonly estimate?: Pick<HostPlan, 'size' | 'steady'>;
+  readonly seeds: number;
+  readonly seconds: number;
+  readonly fullest: Headroom | null;
+  /** The thresholds that do not pass. */
+  readonly missed: readonly ThresholdResult[];
+  readonly missingPods: number;
+  readonly failovers: readonly Failover[];
+  readonly conditions: readonly ConditionResult[];
+  /** Why it did not pass. */
+  readonly diagnosis?: Diagnosis;
+}
+
+export type SizeResult = EstimatedSize | SimulatedSize;
+
+/** The result for several node counts. */
+export interface SizesResult {
+  readonly kind: 'wavetank/sizes/v1';
+  readonly verdict: CapacityVerdict;
+  readonly sizes: readonly SizeResult[];
+}
+
+export function worstVerdict(sizes: readonly SizeResult[]): CapacityVerdict {
+  const has = (verdict: CapacityVerdict): boolean => sizes.some((one) => one.verdict === verdict);
+  return has('bad') ? 'bad' : has('undecided') ? 'undecided' : 'good';
+}
+
+export function joinedSizes(sizes: readonly SizeResult[]): SizeResult | SizesResult {
+  if (sizes.length === 1) return sizes[0];
+  return { kind: 'wavetank/sizes/v1', verdict: worstVerdict(sizes), sizes };
+}
+
+/** There is a plan, but the scenario cannot work without its settings. */
+export function failsAsWritten({ verdict, exceeded }: SizeResult): boolean {
+  return verdict !== 'bad' && exceeded.length > 0;
+}
+
+/** The verdict that gives the exit code. */
+export function verdictAsWritten(sizes: readonly SizeResult[]): CapacityVerdict {
+  return sizes.some(failsAsWritten) ? 'bad' : worstVerdict(sizes);
+}
