@@ -241,7 +241,7 @@ judge_results() {
   if [ -n "${BASELINE:-}" ]; then
     flags+=(--baseline "$BASELINE" --rerun --allow-missing-baseline)
   fi
-  call_wavetank check "$OUT" "${flags[@]}"
+  call_wavetank gate "$OUT" "${flags[@]}"
 }
 
 judge_files() {

@@ -17,8 +17,8 @@ fail() {
 # use COMMAND: in the current directory, which is outside the checkout.
 use() {
   "$1" init my.yaml
-  "$1" run my.yaml --replications 1 --jobs 1 >/dev/null
-  "$1" run tour -s horizon=3s --replications 2 --executor threads --out tour --out report >/dev/null
+  "$1" run my.yaml --seeds 1 --jobs 1 >/dev/null
+  "$1" run tour -s horizon=3s --seeds 2 --executor threads --out tour --out report >/dev/null
   "$1" validate fsync-sweep examples/first-cluster.yaml
   "$1" list profiles | grep gp3 >/dev/null
   "$1" web --out page.html

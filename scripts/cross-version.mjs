@@ -68,7 +68,7 @@ function runsToCompare() {
   return [
     ...references.map((name) => [
       basename(name, '.yaml'),
-      [join(REFERENCES, name), '--replications', '1'],
+      [join(REFERENCES, name), '--seeds', '1'],
     ]),
     [EXPERIMENT, [EXPERIMENT, '--quick', '--seeds', '3']],
   ];

@@ -40,7 +40,6 @@ function commandSection(command: Command): string {
     `## ${name}`,
     code(`wavetank ${name} ${command.usage()}`),
     command.description(),
-    ...command.aliases().map((alias) => `Alias: ${code(alias)}.`),
     ...(rows.length === 0 ? [] : [table(['argument or flag', 'meaning'], rows)]),
   ].join('\n\n');
 }

@@ -44,7 +44,7 @@ export const OPENING: readonly string[] = [
   'report stored/cluster --out cluster.html',
   'explain-pod stored/cluster db-0',
   'export stored/run --out perfetto=trace.json',
-  'check stored/run --junit junit.xml --benchmark benchmark.json --bencher bencher.json',
+  'gate stored/run --junit junit.xml --benchmark benchmark.json --bencher bencher.json',
   `compare stored/run stored/run ${JSON_OUT} compared`,
 ];
 

@@ -10,7 +10,7 @@ export async function seedCases(user: User): Promise<LawCase[]> {
   const early = await user.run('--no-try', '-s', 'replications=auto');
   const seeds = jsonOf<Summary>(early).points[0].runs.length;
   if (seeds === ALL_SEEDS) return [];
-  const late = await user.run('--no-try', '--replications', `${ALL_SEEDS}`);
+  const late = await user.run('--no-try', '--seeds', `${ALL_SEEDS}`);
   const message = `exit ${early.code} with ${seeds} of ${ALL_SEEDS} seeds, but ${late.code} with all`;
   return [
     lawCase('seeds', early.code === late.code, message, early.code === 0 && late.code === 99),

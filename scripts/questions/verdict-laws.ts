@@ -63,7 +63,7 @@ export async function worstCases(given: User): Promise<LawCase[]> {
   const cases: LawCase[] = [];
   for (const setting of everydaySettings(read(user.question.scenario)!, summary)) {
     const warmup = `warmup=${summary.warmupNs / NS_PER_S}s`;
-    const other = await user.run('--no-try', '--replications', '1', '-s', warmup, '-s', setting);
+    const other = await user.run('--no-try', '--seeds', '1', '-s', warmup, '-s', setting);
     if (other.code !== 99) {
       cases.push(held('worst'));
       continue;
@@ -71,7 +71,7 @@ export async function worstCases(given: User): Promise<LawCase[]> {
     const message = `the default passes, and fails with ${setting}`;
     const isNoise =
       summary.points[0].thresholds.some(isNearLimit) ||
-      (await user.run('--no-try', '--replications', `${OTHER_SEEDS}`)).code === 99;
+      (await user.run('--no-try', '--seeds', `${OTHER_SEEDS}`)).code === 99;
     cases.push(isNoise ? excused('worst', message) : violated('worst', message, true));
   }
   return cases;

@@ -8,8 +8,6 @@ import type { Finish } from './options.ts';
 
 export interface ListedCommand {
   readonly name: string;
-  /** A released name that still works. */
-  readonly earlierName?: string;
   readonly summary: string;
   /** `wavetank --help` shows only these commands. */
   readonly isCommon?: true;
@@ -102,7 +100,6 @@ export const COMMAND_GROUPS: Readonly<Record<string, readonly ListedCommand[]>> 
     },
     {
       name: 'compare-cluster',
-      earlierName: 'validate-against',
       summary: "Compare a simulation with a real cluster's metrics",
       load: () => import('./commands/compare-cluster.ts'),
     },
@@ -116,7 +113,6 @@ export const COMMAND_GROUPS: Readonly<Record<string, readonly ListedCommand[]>> 
     {
       name: 'gate',
       isCommon: true,
-      earlierName: 'check',
       summary: 'Fail CI if a change harms the control plane',
       load: () => import('./commands/gate.ts'),
     },
@@ -174,7 +170,6 @@ export const COMMAND_GROUPS: Readonly<Record<string, readonly ListedCommand[]>> 
     },
     {
       name: 'accuracy',
-      earlierName: 'validation',
       summary: 'Compare the etcd model with measurements of a real etcd',
       load: () => import('./commands/accuracy.ts'),
     },

@@ -34,7 +34,6 @@ const ADVANCED = [
   'files',
   'minimal',
   'queue',
-  'replications',
   'seeds-max',
   'shard',
   'uncertainty',

@@ -39,7 +39,7 @@ export function quickerCommand(typed: CommandLine, plans: readonly RunPlan[]): Q
     return { line: typed.with({ set: [...set, `horizon=${seconds}s`] }), lacks: 'time' };
   }
   if (plans.some(({ replication }) => replication > 0)) {
-    const line = typed.without(['replications', 'antithetic', 'until']).with({ seeds: 1 });
+    const line = typed.without(['antithetic', 'until']).with({ seeds: 1 });
     return { line, lacks: 'seeds' };
   }
   const nodes = nodeCount(scenarios[0]);

@@ -12,7 +12,7 @@ import { createProgram } from './program.ts';
 import type { Printer, Reply } from './reply.ts';
 
 function definitionIn(program: Command | undefined, name: string): Command | undefined {
-  return program?.commands.find((one) => [one.name(), ...one.aliases()].includes(name));
+  return program?.commands.find((one) => one.name() === name);
 }
 
 /** `onReply` gets the command's result as data, before it is printed. */

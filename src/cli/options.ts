@@ -108,22 +108,6 @@ export const setOption = (help = 'override a scenario field'): Option =>
     .argParser(assignment)
     .default([], 'none');
 
-/** Every command that has one of `--seeds` and `--replications` accepts the other as well. */
-export function addSeedsAliases(program: Command): void {
-  const names = ['seeds', 'replications'];
-  for (const command of program.commands) {
-    const own = command.options.filter((option) => names.includes(option.name()));
-    if (own.length !== 1) continue;
-    const [option] = own;
-    const alias = names[1 - names.indexOf(option.name())];
-    const added = new Option(`--${alias} <n>`, option.description);
-    (alias === 'seeds' ? option : added).description = 'alias of --seeds';
-    added.parseArg = option.parseArg;
-    added.attributeName = () => option.attributeName();
-    command.addOption(added);
-  }
-}
-
 export const antitheticOption = (): Option =>
   new Option(
     '--antithetic',

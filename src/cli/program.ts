@@ -6,13 +6,7 @@ import { COMMAND_GROUPS } from './command-list.ts';
 import { EXIT_TEXT } from './exit-codes.ts';
 import { layOutFlags, QUESTIONS_HELP } from './help.ts';
 import type { CommandIo } from './io.ts';
-import {
-  addFidelityFlag,
-  addGrowFlag,
-  addSeedsAliases,
-  addShowFlag,
-  type Finish,
-} from './options.ts';
+import { addFidelityFlag, addGrowFlag, addShowFlag, type Finish } from './options.ts';
 
 /** Formats help with the common commands. The others stay visible, so typos still find them. */
 function shortHelp(program: Command, helper: Help): string {
@@ -56,11 +50,9 @@ export async function createProgram(
   // The program's own options take no values, so the first other word is the command.
   const called = argv?.find((word) => !word.startsWith('-') && word !== 'help');
   for (const [group, commands] of Object.entries(COMMAND_GROUPS)) {
-    for (const { name, earlierName, summary, load } of commands) {
+    for (const { name, summary, load } of commands) {
       const command = program.command(name).summary(summary).helpGroup(group);
-      if (earlierName !== undefined) command.alias(earlierName);
-      const isCalled = called !== undefined && [name, earlierName].includes(called);
-      if (argv === undefined || isCalled) (await load()).define(command, io, finish);
+      if (argv === undefined || called === name) (await load()).define(command, io, finish);
     }
   }
   program
@@ -70,7 +62,6 @@ export async function createProgram(
       subcommandTerm: (command) => command.name(),
       ...(argv?.includes('--all') ? {} : { formatHelp: shortHelp }),
     });
-  addSeedsAliases(program);
   addGrowFlag(program);
   addFidelityFlag(program);
   addShowFlag(program);

@@ -21,19 +21,9 @@ function tenantName(text: string): string {
   throw new InvalidArgumentError('Expected an ASCII name without spaces.');
 }
 
-/** Adds the options that select a real cluster's metrics: time range, credentials and labels. */
-export function withSource(command: Command): Command {
+/** Adds the options for saved /metrics output. */
+export function withScrapes(command: Command): Command {
   return command
-    .addOption(
-      new Option('--last <duration>', 'Prometheus: length of the time range')
-        .argParser(durationNs)
-        .default(HOUR_NS, '1h'),
-    )
-    .option('--from <time>', 'Prometheus: start time, e.g. 2025-01-01T00:00:00Z', unixSeconds)
-    .option('--to <time>', 'Prometheus: end time (default: now)', unixSeconds)
-    .option('--step <duration>', 'Prometheus: query resolution', durationNs)
-    .option('--token-file <file>', 'Prometheus: file with a bearer token')
-    .option('--tenant <name>', 'Prometheus: Mimir, Cortex or Thanos tenant', tenantName)
     .option(
       '--elapsed <duration>',
       '/metrics files: time between the two scrapes, e.g. 5m',
@@ -44,6 +34,22 @@ export function withSource(command: Command): Command {
         .argParser(assignment)
         .default([], 'none'),
     );
+}
+
+/** Adds the options that select a real cluster's metrics: time range, credentials and labels. */
+export function withSource(command: Command): Command {
+  command
+    .addOption(
+      new Option('--last <duration>', 'Prometheus: length of the time range')
+        .argParser(durationNs)
+        .default(HOUR_NS, '1h'),
+    )
+    .option('--from <time>', 'Prometheus: start time, e.g. 2025-01-01T00:00:00Z', unixSeconds)
+    .option('--to <time>', 'Prometheus: end time (default: now)', unixSeconds)
+    .option('--step <duration>', 'Prometheus: query resolution', durationNs)
+    .option('--token-file <file>', 'Prometheus: file with a bearer token')
+    .option('--tenant <name>', 'Prometheus: Mimir, Cortex or Thanos tenant', tenantName);
+  return withScrapes(command);
 }
 
 /** A command that selects the same metrics, without passwords. */

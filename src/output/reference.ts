@@ -15,7 +15,7 @@ const HEAD = [
     'the shortest decimal that reads back exactly, with no locale. An empty field means that ' +
     'the value does not apply, the event did not happen, or there were too few samples (a ' +
     'percentile needs 30 samples above it).',
-  '- Select columns by name. A new version adds its columns after the existing ones, but the ' +
+  '- Select columns by name. A new version can add columns anywhere. The ' +
     'axes, and the columns of `points.csv` and `runs.csv`, depend on the scenario and its results.',
   '- The same scenario, seed and version give identical bytes on any machine and with any ' +
     "number of workers. Each file's sort order is listed below; text is compared by code units.",

@@ -3,8 +3,7 @@
  * list records what was written there, and only listed files are replaced.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { extname, join } from 'node:path';
+import { join } from 'node:path';
 import { type OutputFile, writeFilesAtomically } from '../host/files.ts';
 import type { FileEntry } from '../output/manifest.ts';
 import { refuseIfLocked } from './directory-lock.ts';
@@ -21,7 +20,7 @@ import {
 
 const LIST = '.wavetank-files.json';
 const KIND = 'wavetank/files/v1';
-/** A shorter CSV header is too generic to show that wavetank wrote the file. */
+/** A shorter first line is too generic to show that wavetank wrote the file. */
 const HEADER_LENGTH_MIN = 16;
 
 function bytesOf(text: OutputFile['text']): Buffer {
@@ -29,43 +28,15 @@ function bytesOf(text: OutputFile['text']): Buffer {
   return Buffer.concat(pieces.map((p) => (typeof p === 'string' ? Buffer.from(p) : p)));
 }
 
+function hasSameHeader(path: string, next: Buffer): boolean {
+  const [header] = headOf(path).split('\n', 1);
+  return header.length >= HEADER_LENGTH_MIN && next.toString().startsWith(header);
+}
+
 /**
- * A PNG's signature, width, pixel format and the type of its second chunk. Our renderer writes no
- * metadata, so that chunk is the pixel data; editors and screenshot tools put their own first.
+ * Writes all files or none. Throws WT8013 instead of replacing a file of the user. Files that are
+ * not `listed` are recognized by their first line.
  */
-function pngShape(png: Buffer): string {
-  const parts = [png.subarray(0, 20), png.subarray(24, 29), png.subarray(37, 41)];
-  return Buffer.concat(parts).toString('hex');
-}
-
-/** Recognises a file from an earlier version, which wrote no file list, by its header or format. */
-function isEarlierVersion(path: string, next: Buffer): boolean {
-  const old = headOf(path);
-  const same = (part: RegExp): boolean => {
-    const found = part.exec(old)?.[0];
-    return found !== undefined && found === part.exec(next.toString())?.[0];
-  };
-  switch (extname(path)) {
-    case '.csv': {
-      const [header] = old.split('\n', 1);
-      return header.length >= HEADER_LENGTH_MIN && next.toString().startsWith(header);
-    }
-    case '.md':
-      return same(/^.{20,}/);
-    case '.json':
-      return same(/"kind": "wavetank\/[^"]+"/);
-    case '.svg':
-      return same(/ role="img" aria-labelledby="[^"]+"><title id=/);
-    case '.png':
-      return old !== '' && pngShape(readFileSync(path)) === pngShape(next);
-    case '.parquet':
-      return old.startsWith('PAR1') && readFileSync(path).subarray(-200).includes('wavetank ');
-    default:
-      return false;
-  }
-}
-
-/** Writes all files or none. Throws WT8013 instead of replacing a file of the user. */
 export function writeStudyFiles(
   folder: string,
   files: readonly OutputFile[],
@@ -83,7 +54,7 @@ export function writeStudyFiles(
     if (results.some((e) => e.name === name))
       throw notReplaced(path, 'belongs to the results of a run');
     const known = earlier.find((e) => e.name === name);
-    if (known === undefined ? isEarlierVersion(path, text) : isUnchanged(folder, known)) {
+    if (known === undefined ? !listed && hasSameHeader(path, text) : isUnchanged(folder, known)) {
       return entry;
     }
     throw notReplaced(path, known === undefined ? FOREIGN_FILE_MESSAGE : EDITED);

@@ -27,7 +27,7 @@ async function run(file: string, out: string, ...more: string[]): Promise<string
 }
 
 function check(...argv: string[]): Promise<Printed> {
-  return call(['check', ...argv, '--jobs', '1']);
+  return call(['gate', ...argv, '--jobs', '1']);
 }
 
 function verdictsByWindow(printed: Printed): Record<string, string> {

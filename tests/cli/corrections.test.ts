@@ -98,9 +98,9 @@ test('suggests nothing for a flag that resembles nothing, or whose value it woul
 test('no message has what may be a credential', async () => {
   const secret = 'dummy-4711-4711';
   const lines = [
-    `calibrate --from-prometheus saved.json --token ${secret}`,
-    `calibrate --from-prometheus saved.json --tokn=${secret}`,
-    `calibrate --from-prometheus http://u:${secret}@localhost/?api_key=${secret} --lasts 1h`,
+    `import --from-prometheus saved.json --token ${secret}`,
+    `import --from-prometheus saved.json --tokn=${secret}`,
+    `import --from-prometheus http://u:${secret}@localhost/?api_key=${secret} --lasts 1h`,
     `run burst --password ${secret} --node 5`,
     `run burst -s API_KEY=${secret} -s memory=16`,
     `compare burst burst@redisPassword=${secret}`,

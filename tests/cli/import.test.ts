@@ -100,7 +100,7 @@ test('an imported unschedulable pod is counted, and explain-pod gives the reason
     const scenario = join(path, 'huge.yaml');
     const out = join(path, 'out');
     assert.equal((await call(['import', manifest, '--out', scenario])).code, 0);
-    const run = await call(['run', scenario, '-s', 'horizon=5s', '--replications=1', '--out', out]);
+    const run = await call(['run', scenario, '-s', 'horizon=5s', '--seeds=1', '--out', out]);
     const { pods } = pointOf(run);
     assert.deepEqual([pods?.created, pods?.unscheduled], [1, 1]);
     const explained = await call(['explain-pod', out, 'huge']);
@@ -132,7 +132,7 @@ test('explain-pod reports pods deleted before or after binding, and image errors
     const out = join(path, 'out');
     const kubernetes = { nodeGroups: [{ count: 1 }], load: [...load, stuck] };
     writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'gone' }, kubernetes }));
-    assert.equal((await call(['run', scenario, '--replications=1', '--out', out])).code, 0);
+    assert.equal((await call(['run', scenario, '--seeds=1', '--out', out])).code, 0);
     const explained = async (pod: string) => (await call(['explain-pod', out, pod])).out;
     const [huge, small, failed] = await Promise.all(['huge', 'small', 'stuck'].map(explained));
     assert.match(huge, /deleted +3\.0/);
@@ -159,7 +159,7 @@ test('explain-pod reports that a pod is waiting for its volumes', async () => {
       load: [{ name: 'db', create }],
     };
     writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'disk' }, kubernetes }));
-    assert.equal((await call(['run', scenario, '--replications=1', '--out', out])).code, 0);
+    assert.equal((await call(['run', scenario, '--seeds=1', '--out', out])).code, 0);
     const { out: said } = await call(['explain-pod', out, 'db-0']);
     assert.match(said, /node-0.*volume/);
     record(said);
@@ -188,7 +188,7 @@ test('explain-pod reports completed, preempted and gated pods', async () => {
     const out = join(path, 'out');
     const kubernetes = { nodeGroups: [{ count: 1 }], load };
     writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'fates' }, kubernetes }));
-    assert.equal((await call(['run', scenario, '--replications=2', '--out', out])).code, 0);
+    assert.equal((await call(['run', scenario, '--seeds=2', '--out', out])).code, 0);
     const explained = async (pod: string) => (await call(['explain-pod', out, pod])).out;
     for (const [pod, reason] of [
       ['pod/done', 'Completed'],

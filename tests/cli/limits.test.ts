@@ -100,7 +100,7 @@ thresholds: [{ metric: '${metric}', expect: p50 < 1us }]`,
     );
     const outs = [at('r'), 'report', 'openmetrics'].flatMap((out) => ['--out', out]);
     assert.equal((await call(['run', at('a.yaml'), ...outs])).code, 99);
-    await call(['check', at('r'), '--junit', at('j.xml'), '--markdown', at('m.md')]);
+    await call(['gate', at('r'), '--junit', at('j.xml'), '--markdown', at('m.md')]);
     for (const name of ['r/report.html', 'j.xml', 'm.md']) {
       assert.match(read(name), /&lt;img src=x/, name);
       assert.doesNotMatch(read(name), /<img/, name);

@@ -87,7 +87,7 @@ test('merge reports a missing shard with the command to run it, and gives no res
   record(assertRefused(printed, 2, 'WT8055'));
   assert.match(printed.err, /--seeds 2 --shard 2\/3/);
   for (const name of ['hole', 'part-1'])
-    record(assertRefused(await call(['check', at(name)]), 2, 'WT8033'));
+    record(assertRefused(await call(['gate', at(name)]), 2, 'WT8033'));
 });
 
 test('merge accepts identical duplicates of a run and rejects differing ones', async () => {

@@ -61,14 +61,10 @@ test('SLOs have titles, and one without samples gets no tick', async () => {
   assert.match(out, /· +API latency: lists, p99 +no samples +<= 30 s$/m);
 });
 
-test('help groups the commands, and the earlier names still work', async () => {
+test('help groups the commands', async () => {
   const { out } = await call(['help', '--all']);
   assert.match(out, /^Get started:\n {2}init /m);
   assert.doesNotMatch(out, /^Commands:/m, 'every command has a group');
-  const names = { check: 'gate', validation: 'accuracy', 'validate-against': 'compare-cluster' };
-  for (const [earlier, name] of Object.entries(names)) {
-    assert.match((await call([earlier, '--help'])).out, new RegExp(`^Usage: wavetank ${name}\\|`));
-  }
 });
 
 test.run();

@@ -138,10 +138,10 @@ test('the command for unfinished results completes them in their directory', asy
     manifest,
     JSON.stringify({ ...whole, interrupted: true, runs: whole.runs.slice(1) }),
   );
-  const unfinished = await call(['check', directory]);
+  const unfinished = await call(['gate', directory]);
   assert.equal(unfinished.code, 98);
   await call(wordsOf(commandsIn(unfinished.err)[0]));
-  assert.equal((await call(['check', directory])).code, 0);
+  assert.equal((await call(['gate', directory])).code, 0);
 });
 
 test('the command for a missing shard gives that shard', async () => {

@@ -30,7 +30,7 @@ test('one etcd member is a single point of failure, and three survive a leader c
   assert.equal(killed?.cost.lostAtEnd, 0);
   assert.match(killed?.repeat, /^npx wavetank run .*kill: etcd\/leader/);
   assert.ok(fewer?.steps[0].holds);
-  const one = await review('-s', 'etcd.members=1', '--mended', '1h');
+  const one = await review('-s', 'etcd.members=1', '--recovery-time', '1h');
   assert.equal(toneOf(one), 'bad');
   const alone = jsonOf<ReviewFindings>(one);
   const crash = alone.faults.find(({ fault }) => fault.name === killed?.fault.name);

@@ -83,7 +83,7 @@ test('a run replaces earlier results and keeps files that the user added or edit
   const { file, out } = write(folder, `${GOOD}${cluster}`);
   const at = (name: string) => join(out, name);
   const run = (...argv: string[]) =>
-    call(['run', file, '--out', out, '--jobs', '1', '--replications', '1', ...argv]);
+    call(['run', file, '--out', out, '--jobs', '1', '--seeds', '1', ...argv]);
   const first = await run('--out', 'report');
   assert.strictEqual(first.code, 0, first.err);
   const before = readdirSync(out);
@@ -113,7 +113,7 @@ test('CSV output is identical across repeats, event queues and --verify', async 
   for (const result of results) assert.deepStrictEqual(result, results[0]);
 });
 
-test('--seed and -s change the results, and --replications only adds runs', async ({ folder }) => {
+test('--seed and -s change the results, and --seeds only adds runs', async ({ folder }) => {
   const { file } = write(folder, GOOD);
   const digests = async (...argv: string[]): Promise<string[]> => {
     const out = join(folder, argv.join('_').replaceAll(/[^a-z0-9]/g, '-'));
@@ -121,8 +121,8 @@ test('--seed and -s change the results, and --replications only adds runs', asyn
     const { runs } = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
     return runs.map((run: { digest: string }) => run.digest);
   };
-  const two = await digests('--replications', '2');
-  const three = await digests('--replications', '3');
+  const two = await digests('--seeds', '2');
+  const three = await digests('--seeds', '3');
   assert.deepStrictEqual(three.slice(0, 2), two, 'replications do not depend on their number');
   const other = await digests('--seed', 'other');
   assert.notDeepStrictEqual(other, two);
@@ -206,7 +206,7 @@ test('Ctrl-C keeps partial results, marks them and exits with 105', async ({ fol
 
 test('--files writes those CSV files and the manifest, and no others', async ({ folder }) => {
   const { file, out } = write(folder, GOOD);
-  const argv = ['run', file, '--jobs', '1', '--replications', '1'];
+  const argv = ['run', file, '--jobs', '1', '--seeds', '1'];
   assert.strictEqual((await call([...argv, '--out', join(out, 'all')])).code, 0);
   const some = await call([...argv, '--out', join(out, 'some'), '--files', 'metrics.csv, runs']);
   assert.strictEqual(some.code, 0);
@@ -257,7 +257,7 @@ test('--until adds replications and is recorded in the manifest', async ({ folde
   const { command } = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
   assert.ok(command.endsWith("--until 'p50 ±0.1%' --seeds-max 6"), command);
   const plain = join(folder, 'plain');
-  await call(['run', file, '--out', plain, '--jobs', '1', '--replications', '6']);
+  await call(['run', file, '--out', plain, '--jobs', '1', '--seeds', '6']);
   assert.deepStrictEqual(csvOf(out), csvOf(plain));
 });
 

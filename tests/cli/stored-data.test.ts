@@ -27,6 +27,8 @@ const now = new Map<string, number>();
 const validated = new Set<string>();
 const jsonIn = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
 
+const LISTS = ['manifest.json', 'shard.json', '.wavetank-files.json'];
+
 const RELEASES = readdirSync(join(ROOT, FIXTURES))
   .filter((name) => /^[0-9a-f]{7}\.json\.gz$/.test(name))
   .map((name): [string, StoredData] => [
@@ -89,8 +91,9 @@ for (const [commit, { accepted, files }] of RELEASES) {
     const reports = ['gate', 'benchmark']
       .filter((name) => `stored/cluster-${name}/manifest.json` in files)
       .map((name) => `report stored/cluster-${name} --out ${name}.html`);
+    // Only a directory that lists its files can be replaced.
     const storing = STORING.filter((line) =>
-      Object.keys(files).some((file) => file.startsWith(`${line.split(' ').at(-1)}/`)),
+      LISTS.some((name) => `${line.split(' ').at(-1)}/${name}` in files),
     );
     const failed: string[] = [];
     for (const line of [...OPENING, ...capture, ...reports, ...storing]) {
@@ -114,7 +117,7 @@ for (const [commit, { accepted, files }] of RELEASES) {
     const { version, modelRevision, runs } = jsonIn('all/manifest.json');
     assert.deepEqual([version, modelRevision], [shard.version, shard.modelRevision]);
     assert.equal(runsHash(runs.map(({ key }: { key: string }) => key)), shard.runs);
-    assert.equal((await call(['check', 'all'])).code, 0);
+    assert.equal((await call(['gate', 'all'])).code, 0);
   });
 }
 

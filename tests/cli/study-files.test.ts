@@ -17,7 +17,6 @@ import { loadScenario, plansOf } from '../../src/cli/load.ts';
 import { createExecutor } from '../../src/executor/create-executor.ts';
 import { killable } from '../../src/host/signals.ts';
 import { claimResults } from '../../src/store/result-directory.ts';
-import { writeStudyFiles } from '../../src/store/study-files.ts';
 import { wordingOf } from '../support/wording.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
 import { reportOf } from './typed-answers.ts';
@@ -55,9 +54,11 @@ async function assertExit(line: string, code: number, pattern = /^/): Promise<vo
 }
 
 test('results written by version 0.1.0 can be read and overwritten', async () => {
-  for (const line of ['check run', 'report run', 'compare run run --out compare']) {
+  for (const line of ['gate run', 'report run', 'compare run run --out new']) {
     await assertExit(line, 0);
   }
+  // Its studies have no list of their files, so nothing tells them from the user's.
+  await assertExit('compare run run --out compare', 2, /WT8013/);
   await assertExit(`${RUN} --out run`, 0);
 });
 
@@ -71,7 +72,7 @@ test("a user's file with the name of an output is refused and kept", async () =>
     ['report run', 'run/report.html'],
     ['export run --out parquet=d', 'd/runs.parquet'],
     ['export run --out perfetto=x', 'x'],
-    ...['junit', 'markdown', 'benchmark', 'bencher'].map((flag) => [`check run --${flag} x`, 'x']),
+    ...['junit', 'markdown', 'benchmark', 'bencher'].map((flag) => [`gate run --${flag} x`, 'x']),
   ];
   for (const [line, path] of cases) {
     put(path);
@@ -87,7 +88,7 @@ test('every command can overwrite its own earlier output', async () => {
   const kinds = ['report', 'svg', 'parquet', 'openmetrics', 'perfetto'].map((k) => `--out ${k}`);
   for (const ms of [2, 3]) {
     await assertExit(`${RUN} -s etcd.disk.fsync=${ms}ms --out d ${kinds.join(' ')}`, 0);
-    await assertExit('check d --junit a --markdown b --benchmark c --bencher e', 0);
+    await assertExit('gate d --junit a --markdown b --benchmark c --bencher e', 0);
     await assertExit('compare run d --out both', 0);
     await assertExit('web --out page.html', 0);
   }
@@ -110,20 +111,6 @@ test('a report that was edited is neither replaced nor removed', async () => {
   assert.equal(read('run/report.html'), edited);
 });
 
-test('overwrites PNG files from version 0.1.0, but not other PNG files', async () => {
-  const png = (height: number, chunk: string): Buffer =>
-    Buffer.from(
-      `\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\x05\0\0\0\0${String.fromCharCode(height)}\b\x06\0\0\0crc.size${chunk}`,
-      'latin1',
-    );
-  const files = [{ name: 'a.png', text: png(2, 'IDAT') }];
-  writeFileSync('a.png', png(1, 'iCCP'));
-  assert.throws(() => writeStudyFiles('.', files), /not an earlier output/);
-  writeFileSync('a.png', png(1, 'IDAT'));
-  writeStudyFiles('.', files);
-  assert.deepEqual(readFileSync('a.png'), files[0].text);
-});
-
 test('an earlier result that is an input is not replaced', async () => {
   const claim = claimResults('run', 'run', { inputs: ['./run/thresholds.csv'] });
   await assert.rejects(claim, /is an input/);
@@ -141,7 +128,7 @@ test('import keeps a backup of the scenario that it replaces', async () => {
 
 test('a locked directory is refused by every command', async () => {
   put('run/.wavetank.lock', `${process.ppid} ${hostname()}\n`);
-  for (const line of [`${RUN} --out run`, `${SWEEP} --out run`, 'report run', 'check run']) {
+  for (const line of [`${RUN} --out run`, `${SWEEP} --out run`, 'report run', 'gate run']) {
     await assertExit(line, 2, /WT8031/);
   }
   const both = await Promise.all([1, 2].map((seed) => wavetank(`${RUN} --seed ${seed} --out two`)));
@@ -154,7 +141,7 @@ test('an interrupted sweep cannot pass, and `run` does not overwrite its results
   // The first two points are stored; the third is never started.
   const more = `${SWEEP.replace('1,3', '1,3,5')} --out s`.split(' ');
   assert.equal((await call(more, { interruptAtStart: true })).code, 105);
-  const gated = await wavetank('check s --junit s.xml');
+  const gated = await wavetank('gate s --junit s.xml');
   assert.equal(gated.code, 98);
   assert.equal(reportOf(gated).incomplete?.length, 1);
   record(...reportOf(gated).incomplete!);
@@ -168,14 +155,14 @@ test('an interrupted sweep cannot pass, and `run` does not overwrite its results
     (await wavetank('compare s s')).err,
   ])
     assert.match(text, missing);
-  await assertExit('check run --baseline s', 98);
+  await assertExit('gate run --baseline s', 98);
 });
 
-test('compare validates all scenarios first, and accepts -s and --replications', async () => {
+test('compare validates all scenarios first, and accepts -s and --seeds', async () => {
   await assertExit('compare tiny.yaml tiny.yaml@etcd.membrs=3 --out c', 104);
   assert.ok(!existsSync('c'));
   const { out } = await wavetank(
-    'compare tiny.yaml tiny.yaml@etcd.members=3 -s workload.writers.name=w2 --replications 1 --jobs 1 -o json',
+    'compare tiny.yaml tiny.yaml@etcd.members=3 -s workload.writers.name=w2 --seeds 1 --jobs 1 -o json',
   );
   assert.match(out, /w2/);
   assert.match((await wavetank(`${RUN} --seeds 3 --print-config`)).out, /replications: 3/);

@@ -52,8 +52,8 @@ test('usage errors exit with 2 and point to --help', async () => {
   const mistakes = [
     ['rum'],
     ['run', 'x.yaml', '--replication', '3'],
-    ['run', 'x.yaml', '--replications', '0'],
-    ['run', 'x.yaml', '--replications', '1.5'],
+    ['run', 'x.yaml', '--seeds', '0'],
+    ['run', 'x.yaml', '--seeds', '1.5'],
     ['run', 'x.yaml', '--jobs', 'many'],
     ['run', 'x.yaml', '--seed', ''],
     ['run', 'x.yaml', '--output', 'xml'],

@@ -28,7 +28,7 @@ test('Ctrl-C keeps the finished comparisons, marks the report and exits with 105
   try {
     const out = join(path, 'out');
     let nowMs = 0;
-    const printed = await call(['validation', '--data', twoSettings(path), '--out', out], {
+    const printed = await call(['accuracy', '--data', twoSettings(path), '--out', out], {
       // The clock advances 6 s per call, so that each step prints a progress line.
       nowMs: () => {
         nowMs += 6000;
@@ -51,7 +51,7 @@ test('Ctrl-C before anything was compared writes nothing', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const out = join(path, 'out');
-    const printed = await call(['validation', '--data', twoSettings(path), '--out', out], {
+    const printed = await call(['accuracy', '--data', twoSettings(path), '--out', out], {
       interruptAtStart: true,
     });
     assert.strictEqual(printed.code, 105, printed.err);

@@ -66,7 +66,7 @@ test('a harmless clock step is cleared, and the printed flags give the printed r
 
 test('if the rerun is too short for a verdict, the printed replications give a pass', async () => {
   const { out } = await run('herring-clock');
-  const flags = out.match(/--set=\S+|--replications \d+/g)!.flatMap((one) => one.split(' '));
+  const flags = out.match(/--set=\S+|--seeds \d+/g)!.flatMap((one) => one.split(' '));
   assert.equal((await run('herring-clock', ...flags)).code, 0);
 });
 
@@ -106,7 +106,7 @@ test('a namespace waits for one fsync for each of its objects', async () => {
 });
 
 test('the spread plugin leads, as a higher rate limit alone only moves the wait', async () => {
-  const { causes } = await diagnosed('spread-one-namespace', '--replications', '1', '--minimal');
+  const { causes } = await diagnosed('spread-one-namespace', '--seeds', '1', '--minimal');
   assertShape(causes[0], {
     kind: 'scheduling-cycle',
     work: { kind: 'pods' },
@@ -116,7 +116,7 @@ test('the spread plugin leads, as a higher rate limit alone only moves the wait'
 });
 
 test('a stalled disk gets longer leases, and no advice to buy a disk', async () => {
-  const { causes, set } = await diagnosed('disk-stall', '--replications', '1');
+  const { causes, set } = await diagnosed('disk-stall', '--seeds', '1');
   assert.deepEqual([causes[0].kind, causes[0].name], ['fault', 'stall']);
   assert.ok(set.length > 0 && set.every((one) => one.includes('.leader-elect-')), set.join());
 });

@@ -24,7 +24,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
  */
 function runsElsewhere(argv: readonly string[]): boolean {
   if (argv.some((word) => word.startsWith('redis:'))) return true;
-  if (['accuracy', 'validation'].includes(argv[0])) return true;
+  if (argv[0] === 'accuracy') return true;
   return argv.some((word) => word.startsWith('experiments/'));
 }
 

@@ -106,11 +106,11 @@ async function observed(folder: string): Promise<void> {
 /** Calibrates a scenario from two scrapes and checks that its simulation matches them. */
 async function checkTexts(elapsed: string): Promise<void> {
   const sources = ['before.txt', 'after.txt', '--elapsed', elapsed];
-  const made = await call(['calibrate', '--out', 'real.yaml', '--from-prometheus', ...sources]);
+  const made = await call(['import', '--out', 'real.yaml', '--from-prometheus', ...sources]);
   assert.equal(made.code, 0, made.err);
   // --jobs 1 runs in this process, because starting a worker takes longer than the run.
-  const short = ['--replications', '1', '--jobs', '1', '-s', 'warmup=2s', '-s', 'horizon=12s'];
-  const against = await call(['validate-against', 'real.yaml', ...sources, ...short, '--details']);
+  const short = ['--seeds', '1', '--jobs', '1', '-s', 'warmup=2s', '-s', 'horizon=12s'];
+  const against = await call(['compare-cluster', 'real.yaml', ...sources, ...short, '--details']);
   // The verdict includes real commit times, which a busy machine changes. These figures are inputs.
   assert.ok([0, 99].includes(against.code), against.out + against.err);
   assert.match(against.out, /etcd_server_proposals_applied_total +rate .*✓/);
@@ -125,7 +125,7 @@ async function checkServer(server: string): Promise<void> {
   assert.equal(valid.code, 0, valid.err);
   const none = await call(['calibrate', '--label', 'job=none', ...source]);
   assert.equal(none.code, 104, none.err);
-  const nobody = await call(['calibrate', '--from-prometheus', 'http://127.0.0.1:9']);
+  const nobody = await call(['import', '--from-prometheus', 'http://127.0.0.1:9']);
   assert.equal(nobody.code, 2);
   assert.match(nobody.err, /WT8050/);
 }

@@ -52,7 +52,7 @@ test.after(remove);
 test('a calibrated scenario predicts latencies at six times the calibration load', async () => {
   const [metrics, file] = ['seen.txt', 'managed.yaml'].map((name) => join(folder, name));
   writeFileSync(metrics, seenFromOutside(resultOf(REAL)));
-  const printed = await call(['calibrate', '--from-prometheus', metrics, '--out', file]);
+  const printed = await call(['import', '--from-prometheus', metrics, '--out', file]);
   assert.equal(printed.code, 0, printed.err);
   const managed = readFileSync(file, 'utf8');
   const text = seenFromOutside(resultOf(REAL, times(6, 'patch', 'get')));

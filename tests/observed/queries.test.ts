@@ -28,7 +28,7 @@ test('queries each metric with tenant headers, retries, and shows server warning
   try {
     const url = `http://127.0.0.1:${typeof address === 'object' ? address?.port : 0}`;
     const options = ['--tenant', 'team', '--label', 'cluster=prod', '--out', '-'];
-    const { code, err } = await call(['calibrate', '--from-prometheus', url, ...options]);
+    const { code, err } = await call(['import', '--from-prometheus', url, ...options]);
     assert.equal(code, 0, err);
     assert.match(err, /Prometheus warned: a store is down/);
     queries.sort();

@@ -58,7 +58,7 @@ async function calibrated({ user = '', args = [], env = {} }: Given): Promise<Pr
   try {
     const source = `http://${user}127.0.0.1:${port}/team/graph`;
     const out = ['--out', join(path, 'made.yaml')];
-    return await call(['calibrate', '--from-prometheus', source, ...out, ...args]);
+    return await call(['import', '--from-prometheus', source, ...out, ...args]);
   } finally {
     remove();
     for (const [i, name] of NAMES.entries()) {

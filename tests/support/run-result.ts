@@ -51,7 +51,7 @@ export function buildRun(scenario: Scenario, options: RunOptions = {}): RunResul
     interrupted: endNs !== undefined,
     health: [],
     demand: [],
-    unrecorded: [],
+    unrecorded: given.health ? [] : ['health'],
     outages: [],
     constants: [],
     warnings: [],

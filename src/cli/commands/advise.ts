@@ -75,7 +75,7 @@ function adviseCommand(
     );
     const diagnosis = await explainFirstRun(scenario, parse, study);
     const typed = io.typed();
-    const firstRun = typed.sameCluster('run', options.set).with({ replications: 1 }).text;
+    const firstRun = typed.sameCluster('run', options.set).with({ seeds: 1 }).text;
     const remedy = remedyTrialOf(diagnosis);
     const harms = await remedyHarms(scenario, remedy, parse, study);
     const lead = diagnosis.trial && remedyAnswer(diagnosis, firstRun, harms);

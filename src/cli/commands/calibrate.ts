@@ -18,13 +18,9 @@ import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { durationNs, examples, type Finish } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { withSource } from '../source-options.ts';
+import { withScrapes } from '../source-options.ts';
 
-export interface CalibrateCommandOptions extends SourceOptions {
-  /**
-   * Sources of cluster metrics. If set, the command builds a scenario instead of a disk profile.
-   */
-  readonly fromPrometheus?: readonly string[];
+export interface CalibrateCommandOptions extends Pick<SourceOptions, 'elapsed' | 'label'> {
   readonly out?: string;
   readonly name?: string;
   readonly description?: string;
@@ -64,16 +60,6 @@ async function calibrateCommand(
   options: CalibrateCommandOptions,
   io: Io,
 ): Promise<CommandOutcome> {
-  if (options.fromPrometheus !== undefined) {
-    const { importCommand } = await import('./import.ts');
-    const out = options.out ?? `${options.name ?? 'cluster'}.yaml`;
-    const name = options.name ?? (out === '-' ? 'cluster' : undefined);
-    return importCommand(
-      [],
-      { ...options, out, name, fromPrometheus: [...options.fromPrometheus, ...files] },
-      io,
-    );
-  }
   const inputs = files.map((name) => readPasted(name, 'file of measurements'));
   const calibration = calibrateFiles(inputs, libraryOptions(options));
   const { profile, verdict } = calibration;
@@ -113,10 +99,9 @@ export function define(command: Command, io: Io, finish: Finish): void {
     .description(
       'Builds a disk profile from measured fsync latencies and compares the disk with etcd’s ' +
         'guidance. Reads fio output (text or JSON), fio latency logs, etcd-perf’s summary, etcd’s log, CSV, and ' +
-        'etcd /metrics output (with two scrapes, it uses the difference). Judges each report. With ' +
-        '--from-prometheus, builds a scenario from the metrics of a whole cluster.',
+        'etcd /metrics output (with two scrapes, it uses the difference). Judges each report.',
     )
-    .argument('[file...]', 'measurement files')
+    .argument('<file...>', 'measurement files')
     .option('--out <file>', "output file (default: NAME.yaml); '-' is stdout")
     .option('--name <name>', 'profile name (default: the file name)')
     .option('--description <text>', 'one-sentence description of the disk')
@@ -140,32 +125,15 @@ export function define(command: Command, io: Io, finish: Finish): void {
       new Option('-o, --output <format>', 'output format')
         .choices(['text', 'json'])
         .default('text'),
-    )
-    .option(
-      '--from-prometheus <source...>',
-      'build a scenario from a Prometheus URL, saved query responses or /metrics files',
     );
-  withSource(command)
+  withScrapes(command)
     .addHelpText(
       'after',
       examples([
         ['calibrate fio.json --out my-disk.yaml', 'a disk measured by fio'],
         ['calibrate etcd.log', 'the stalls in etcd’s log'],
         ['calibrate before.txt after.txt --out prod.yaml', 'two etcd scrapes'],
-        [
-          'calibrate --from-prometheus http://prometheus:9090 --last 1h',
-          'a scenario from a live cluster',
-        ],
-        [
-          'calibrate --from-prometheus etcd.txt apiserver.txt',
-          'a scenario from saved /metrics output',
-        ],
       ]),
     )
-    .action(async (files: string[], options) => {
-      if (files.length === 0 && options.fromPrometheus === undefined) {
-        command.error("error: missing required argument 'file'");
-      }
-      await finish(calibrateCommand(files, options, io));
-    });
+    .action((files: string[], options) => finish(calibrateCommand(files, options, io)));
 }

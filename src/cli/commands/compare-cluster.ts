@@ -34,7 +34,7 @@ import { casesOf } from '../workbench/deciding-cases.ts';
 export interface CompareClusterOptions extends SourceOptions {
   readonly set: readonly string[];
   readonly seed?: string;
-  readonly replications?: number;
+  readonly seeds?: number;
   readonly jobs?: number;
   readonly executor?: string;
   readonly all: boolean;
@@ -74,7 +74,7 @@ async function runsOf(
   io: Io,
 ): Promise<readonly RunResult[] | number> {
   if (isDirectory(name)) return readResults(name, io).points[0].runs;
-  const loaded = loadScenario(name, options, io);
+  const loaded = loadScenario(name, { ...options, replications: options.seeds }, io);
   if (loaded === null) return EXIT.invalidScenario;
   const { scenario } = withHorizon(casesOf(loaded)[0], AVERAGING_S * NS_PER_S);
   const [runs] = await withRunner(options, io, (runner) =>
@@ -97,7 +97,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
     )
     .addOption(setOption())
     .option('--seed <text>', "override the scenario's random seed", seedText)
-    .option('--replications <n>', 'number of runs, each with its own seed', integerBetween(1, 1000))
+    .option('--seeds <n>', 'number of runs, each with its own seed', integerBetween(1, 1000))
     .addOption(detailsOption())
     .option('--all', 'also print metrics that are excluded from the verdict', false)
     .addOption(

@@ -63,12 +63,13 @@ async function replayCommand(
 
 /** Loads the --scenario file, or else a small default cluster. */
 function load(options: ReplayCommandOptions, io: Io): Loaded | null {
-  if (options.scenario !== undefined) return loadScenario(options.scenario, options, io);
+  if (options.scenario !== undefined)
+    return loadScenario(options.scenario, { ...options, replications: options.seeds }, io);
   const { scenario, problems } = parseScenario(DEFAULT_SCENARIO, {
     file: 'the replay scenario',
     overrides: options.set,
     seed: options.seed,
-    replications: options.replications,
+    replications: options.seeds,
     constants: knownConstants(),
   });
   if (scenario === null) {

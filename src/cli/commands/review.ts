@@ -61,8 +61,7 @@ function findingsOf(
   options: ReviewCommandOptions,
 ): ReviewFindings {
   const repeat = (set: readonly string[], seed = options.seed): string =>
-    typed.sameCluster('run', lastOfEach([...options.set, ...set])).with({ seed, replications: 1 })
-      .text;
+    typed.sameCluster('run', lastOfEach([...options.set, ...set])).with({ seed, seeds: 1 }).text;
   const mendedSeconds = options.recoveryTimeNs / 1e9;
   const reruns = { try: options.try, 'no-try': options.try === false };
   return {
@@ -119,11 +118,11 @@ function reviewCommand(
 }
 
 export function define(command: Command, io: CommandIo, finish: Finish): void {
-  const recoveryTime = (flag: string): Option => {
-    const option = new Option(`${flag} <duration>`, 'time until a lasting failure is repaired');
-    option.attributeName = () => 'recoveryTimeNs';
-    return option.argParser(durationNs).default(STUDY_DEFAULTS.recoveryTimeNs, '30m');
-  };
+  const recoveryTime = new Option(
+    '--recovery-time <duration>',
+    'time until a lasting failure is repaired',
+  );
+  recoveryTime.attributeName = () => 'recoveryTimeNs';
   command
     .description(
       'Shows what clients feel in four drills: a roll of the hosts, a crashed host, a frozen ' +
@@ -148,8 +147,7 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
     .option('--no-try', 'do not try remedies')
     .addOption(setOption())
     .option('--seed <text>', "override the scenario's random seed", seedText)
-    .addOption(recoveryTime('--recovery-time'))
-    .addOption(recoveryTime('--mended').hideHelp())
+    .addOption(recoveryTime.argParser(durationNs).default(STUDY_DEFAULTS.recoveryTimeNs, '30m'))
     .addOption(detailsOption())
     .addOption(formatOption())
     .option('--out <dir>', 'directory for review.json, review.html and the runs', 'results/review');

@@ -63,7 +63,7 @@ const LONG_RUN_MS = 10_000;
 export interface RunCommandOptions extends TakesBenchmarks, UntilOptions, TryOptions, ExtraOutputs {
   readonly set: readonly string[];
   readonly seed?: string;
-  readonly replications?: number;
+  readonly seeds?: number;
   readonly antithetic?: boolean;
   readonly out?: string;
   /** CSV files to write, without their extension. The default is all. */
@@ -212,7 +212,7 @@ async function runCommand(
 ): Promise<CommandOutcome> {
   if (file === undefined) return withoutFile(io);
   checkFileNames(options.files ?? []);
-  const loaded = loadScenario(file, options, io);
+  const loaded = loadScenario(file, { ...options, replications: options.seeds }, io);
   if (loaded === null) return EXIT.invalidScenario;
   const ofSeeds = options.antithetic ? '--antithetic' : options.until && '--until';
   if (ofSeeds && asksForAvailability(loaded)) {
@@ -274,7 +274,7 @@ export function withRunOptions(command: Command): Command {
     .addOption(setOption())
     .option('--seed <text>', "override the scenario's random seed", seedText)
     .option(
-      '--replications <n>',
+      '--seeds <n>',
       'number of runs, each with its own seed',
       integerBetween(1, REPLICATIONS_MAX),
     )

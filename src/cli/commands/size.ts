@@ -163,8 +163,6 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
       ]),
     )
     .action(async (file: string | undefined, options) => {
-      // Scripts for 0.1.0 expect their results in ./report after `--out report`.
-      const [{ kind = SIZE_FOLDER, path = '' } = {}] = options.out?.exports ?? [];
-      await finish(sizeCommand(file, placesOf(options, path === '' ? kind : SIZE_FOLDER), io));
+      await finish(sizeCommand(file, placesOf(options, SIZE_FOLDER), io));
     });
 }

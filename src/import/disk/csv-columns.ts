@@ -168,7 +168,7 @@ function reviewed(
     ? column
     : others.find(({ word }) => BUCKET_NAME.test(word));
   const hint =
-    'Read the histogram itself: wavetank calibrate --from-prometheus URL, or two scrapes of ' +
+    'Read the histogram itself: wavetank import --from-prometheus URL, or two scrapes of ' +
     'etcd’s /metrics.';
   if (statistic !== undefined) {
     const message = `${statistic.label} looks like a quantile or an average, not individual fsyncs`;

@@ -85,7 +85,7 @@ function wayOn({ thresholds, after }: TriedRemedy, runs: number): string {
     Math.max(...open.map(({ sparse }) => (sparse ? runsToDecide(sparse) : RUNS_USUAL))),
   );
   if (needed > RUNS_MAX) return 'For a verdict, raise `horizon`; that command says how far.';
-  return needed > runs ? `For a verdict, add --replications ${needed}.` : '';
+  return needed > runs ? `For a verdict, add --seeds ${needed}.` : '';
 }
 
 /** A host that stays down fails `healthy` whatever the remedy is, so this names what is felt. */

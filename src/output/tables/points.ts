@@ -21,7 +21,6 @@ import {
 import type { Verdict } from '../../analyze/verdicts/thresholds.ts';
 import type { RunResult } from '../../run/result.ts';
 import { type CsvColumn, column, csvChunks, type ResultTable } from '../csv.ts';
-import { ADDED, withAddedLast } from './added-columns.ts';
 import { numericAxes } from './numeric-axes.ts';
 
 interface Row {
@@ -94,15 +93,6 @@ const caseColumns = [
   ),
 ];
 
-/** The verdict follows the figures of 0.8.0, and later figures follow the verdict. */
-function resultColumns(
-  figures: readonly SubjectFigure[],
-  columnsOf: (figure: SubjectFigure) => CsvColumn<Row>[],
-): CsvColumn<Row>[] {
-  const groups = figures.map((figure) => ({ source: figure.name, columns: columnsOf(figure) }));
-  return withAddedLast([...groups, { source: 'verdict', columns: [verdictColumn] }], ADDED.figures);
-}
-
 /** Every figure that the file can have, for the reference. */
 export const pointsTable: ResultTable<Row> = {
   file: 'points.csv',
@@ -116,13 +106,14 @@ export const pointsTable: ResultTable<Row> = {
     'samples; that interval assumes independent samples, so it can be too narrow. ' +
     'The figures of a fault, a bad link or a scale-up are those of the worst run, and their ' +
     'interval is the range of the runs. If a run ended too early for one, a column such as ' +
-    '`all_pods_running_is_lower_bound` says so. The last columns, such as `write_p99_real_high_ms`, ' +
+    '`all_pods_running_is_lower_bound` says so. Further columns, such as `write_p99_real_high_ms`, ' +
     'have [the likely range on a real cluster](../accuracy.md#ranges), if it is measured.',
   order: 'point',
   columns: [
-    ...resultColumns(Object.values(SUBJECT_FIGURES).flat(), (figure) => [
-      figureColumn(figure, 'value'),
-    ]),
+    ...Object.values(SUBJECT_FIGURES)
+      .flat()
+      .map((figure) => figureColumn(figure, 'value')),
+    verdictColumn,
     ...caseColumns,
   ],
 };
@@ -134,7 +125,6 @@ export class PointRows {
 
   constructor(points: readonly { readonly scenario: Scenario }[]) {
     const scenarios = points.map(({ scenario }) => scenario);
-    // Released columns keep their places.
     const subjects = new Set([
       ...subjectsOf(scenarios),
       'load' as const,
@@ -166,7 +156,7 @@ export class PointRows {
   table(): ResultTable<Row> {
     const hasValue = ({ cell }: CsvColumn<Row>): boolean =>
       this.rows.some((row) => cell(row) !== null);
-    const results = resultColumns(this.#figures, (figure) => {
+    const results = this.#figures.flatMap((figure) => {
       const parts = PARTS.map((part) => figureColumn(figure, part));
       return [...parts, boundColumn(figure, this.rows)].filter(hasValue);
     });
@@ -174,7 +164,7 @@ export class PointRows {
       realColumn(figure, 'low'),
       realColumn(figure, 'high'),
     ]);
-    results.push(...[...real, ...caseColumns].filter(hasValue));
+    results.push(...real.filter(hasValue), verdictColumn, ...caseColumns.filter(hasValue));
     const taken = results.map(({ name }) => name);
     return { ...pointsTable, columns: [...numericAxes(this.rows, taken), ...results] };
   }

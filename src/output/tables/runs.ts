@@ -13,7 +13,6 @@ import {
   type ResultTable,
   seconds,
 } from '../csv.ts';
-import { ADDED, withAddedLast } from './added-columns.ts';
 import { figureName } from './estimates.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
@@ -60,7 +59,7 @@ export const runsTable: ResultTable<Row> = {
   description:
     'One wide row per run, for plotting. It has the key columns below, one column per axis, ' +
     'and one column per statistic of each metric (`metric{labels}:figure`) over the whole ' +
-    'measured time, sorted by name. Metrics that are newer than 0.8.0 follow the others. Units ' +
+    'measured time, sorted by name. Units ' +
     'are as in metrics.csv. Per-resource metrics are in resources.csv.',
   order: 'point, replication',
   columns: runsKeyColumns,
@@ -101,16 +100,15 @@ function runsTableWith(
   input: Omit<OutputInput, 'results'>,
 ): ResultTable<Row> {
   const axes = [...input.summary.axes].sort(compareText);
-  const series = [...names].sort(compareText).map((name) => ({
-    source: name.split(/[{:]/, 1)[0],
-    columns: [column<Row>(name, '', '', (r) => r.values.get(name) ?? null)],
-  }));
+  const series = [...names]
+    .sort(compareText)
+    .map((name) => column<Row>(name, '', '', (r) => r.values.get(name) ?? null));
   const columns = [
     ...runsKeyColumns,
     ...axes.map((axis) =>
       column<Row>(axis, '', '', (r) => input.points[r.point].axes?.[axis] ?? null),
     ),
-    ...withAddedLast(series, ADDED.metrics),
+    ...series,
   ];
   return { ...runsTable, columns };
 }

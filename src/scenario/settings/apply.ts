@@ -22,7 +22,7 @@ import { textAt, textOf } from '../syntax/nodes.ts';
 import type { SourceSpan } from '../syntax/problem.ts';
 import { mapNode, scalar } from './axis-text.ts';
 import { lostWaits } from './lost-waits.ts';
-import { inOrder, type NamedSetting, namedSetting, namesFirst } from './named-settings.ts';
+import { inOrder, type NamedSetting, namedSetting } from './named-settings.ts';
 import { setAtPath } from './path.ts';
 import type { Setting } from './sweep.ts';
 import { onlyIn } from './tree-changes.ts';
@@ -217,24 +217,6 @@ class SettingsApplier {
   }
 }
 
-/** The settings in order, or with their short names first if only that order applies. */
-function applicableOrder(
-  root: MapNode,
-  group: Group,
-  named: readonly NamedSetting[],
-  reader: Reader,
-): NamedSetting[] {
-  const applies = (all: readonly NamedSetting[]): boolean => {
-    let problems = 0;
-    const trial = { options: reader.options, problem: () => problems++, note: () => {} };
-    new SettingsApplier(root, group, trial).apply(all);
-    return problems === 0;
-  };
-  const [usual, other] = [inOrder(named), namesFirst(named)];
-  const isSame = other.every((one, i) => one.path === usual[i].path);
-  return isSame || applies(usual) || !applies(other) ? usual : other;
-}
-
 /** Applies the settings in order, and reports a wrong path. A sweep varies those of `axes`. */
 export function applySettings(
   root: MapNode,
@@ -245,7 +227,7 @@ export function applySettings(
 ): MapNode {
   const applier = new SettingsApplier(root, group, reader);
   const named = settings.flatMap((one) => namedSetting(one, root, group, reader) ?? []);
-  applier.apply(applicableOrder(root, group, named, reader));
+  applier.apply(inOrder(named));
   const { tree } = applier;
   const repairs = lostWaits(root, tree);
   const whole = repairs.length === 0 ? tree : applySettings(tree, group, repairs, reader);

@@ -82,13 +82,3 @@ export function inOrder(settings: readonly NamedSetting[]): NamedSetting[] {
   }
   return ordered;
 }
-
-/** A second order: a short name also passes fields, to stand before one of a later rank. */
-export function namesFirst(settings: readonly NamedSetting[]): NamedSetting[] {
-  const ordered: NamedSetting[] = [];
-  for (const setting of inOrder(settings)) {
-    const later = ordered.findIndex((one) => (rankOf(one) ?? 0) > (rankOf(setting) ?? Infinity));
-    ordered.splice(later < 0 ? ordered.length : later, 0, setting);
-  }
-  return ordered;
-}
