@@ -3,7 +3,7 @@ import type { Messages } from '../host/messages.ts';
 import type { Interrupts } from '../host/signals.ts';
 import type { Diagnostic } from '../import/text/diagnostics.ts';
 
-export interface Progress {
+export interface SourceProgress {
   /** `fraction` of the whole job; `detail` is a few words such as '12 MB read'. */
   update(fraction: number, detail: string): void;
   /** For a job whose size is not known. */
@@ -16,7 +16,7 @@ export interface SourceIo extends Messages {
   readonly nowMs: () => number;
   readonly sleep: (ms: number) => Promise<void>;
   readonly interrupts: (onFirst: () => void) => Interrupts;
-  readonly progress: (label: string) => Progress;
+  readonly progress: (label: string) => SourceProgress;
   /** Prints the warnings and errors about an input. */
   readonly notes: (notes: readonly Diagnostic[]) => void;
 }

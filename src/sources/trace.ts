@@ -15,7 +15,7 @@ const OPENB_PODS = 'openb_pod_list_default.csv';
 const OPENB = 'openb';
 const READING = { label: 'replay', what: 'trace', next: 'building the load' };
 
-export interface TraceOptions extends TraceReadOptions {
+export interface TraceFileOptions extends TraceReadOptions {
   /** The file with the nodes. */
   readonly nodes?: string;
   /** Without a scenario, the objects that the trace updates are added. */
@@ -58,7 +58,7 @@ function countsText({ counts, pods, loads }: Trace): string {
 /** Returns null after reporting why there is nothing to replay. */
 export function readTraceFiles(
   given: string | undefined,
-  options: TraceOptions,
+  options: TraceFileOptions,
   io: SourceIo,
 ): ReadTrace | null {
   const files = filesOf(given, options.nodes);

@@ -328,7 +328,7 @@ const ORDERS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** A run loads src/benchmarks, which therefore takes from src/import only the readers of objects. */
+/** All that src/run and src/benchmarks may take from src/import. */
 const OBJECT_READERS = /^src\/import\/(text|reader|kubernetes)\//;
 
 /** Types count too. */

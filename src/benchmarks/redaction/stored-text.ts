@@ -7,7 +7,7 @@ import { readPlain } from '../../scenario/syntax/document.ts';
 import { printYaml } from '../../scenario/syntax/print-yaml.ts';
 import type { Redaction } from './redaction.ts';
 
-export interface ScenarioSource {
+export interface ScenarioWithText {
   readonly name: string;
   readonly text: string;
   /** The scenario that was built, if `text` is a benchmark's configuration. */
@@ -24,7 +24,7 @@ const COMMENTS = {
 
 /** The text of a scenario or experiment, with the redacted inputs of its benchmark. */
 export function storedText(
-  { text, composed, points, name }: ScenarioSource,
+  { text, composed, points, name }: ScenarioWithText,
   redaction: Redaction,
 ): string {
   if (points.every(({ scenario }) => benchmarkOf(scenario) === null)) return text;

@@ -1,3 +1,4 @@
+/** `wavetank explain-pod RUN POD`: explains a pod's placement, and its start-up time. */
 import type { Command } from 'commander';
 import { missingPodText, podAnswer } from '../../questions/explain-pod/answer.ts';
 import { findPod } from '../../questions/explain-pod/ask.ts';

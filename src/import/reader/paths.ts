@@ -1,3 +1,4 @@
+/** Names the fields of an object, without the keys that can be credentials. */
 import { isFieldName } from '../../scenario/api-rules/field-names.ts';
 import { isKnownFlag } from './allow-list.ts';
 

@@ -1,3 +1,4 @@
+/** Defines every error that `calibrate` reports. None of them is thrown. */
 export const calibrateCodes = {
   WT6001: { title: 'empty input', text: 'The file is empty.' },
   WT6002: {

@@ -1,11 +1,10 @@
 /** The answer of `accuracy`. */
-import type { Answer, Span } from '../../output/answer.ts';
-import { lines, section, span, table } from '../../output/answer.ts';
+import { type Answer, lines, type Span, section, span, table } from '../../output/answer.ts';
 import { headline } from '../../output/diagnosis/headline.ts';
 import { counted } from '../../output/format.ts';
 import { etcdRunConstants } from '../../run/constants.ts';
-import type { ValidationReport } from './ask.ts';
 import { validationSections } from './page.ts';
+import type { ValidationReport } from './result.ts';
 
 function accuracyVerdict({ goals, interrupted }: ValidationReport): Span {
   if (interrupted !== null) return headline([], { interrupted: true });

@@ -13,6 +13,7 @@
  * again 0.66 to 1.50 for 90 % of the figures. Published results are judged by that rule on their
  * means (throughput, mean latency); their tails are only printed.
  */
+
 import { isClose, RATIO_SHARE } from '../../analyze/statistics/error-table.ts';
 import { ksTwoSample } from '../../analyze/statistics/kolmogorov-smirnov.ts';
 import {
@@ -26,6 +27,7 @@ import {
 import { compareEvents, type EventFigure, type EventGroup, eventGroups } from './events.ts';
 import { type PublishedFigure, publishedSteps } from './published.ts';
 import type { PublishedRow } from './published-rows.ts';
+import type { AccuracyGoal, EventComparison, ValidationReport } from './result.ts';
 import { type DataFile, type ProblemRow, parseRows, type Row } from './rows.ts';
 import type { ValidationSetup } from './scenario.ts';
 
@@ -41,43 +43,6 @@ const QUICK_SETTINGS = 4;
 const KS_MIN_SAMPLES = 20;
 const KS_FLOOR = 0.2;
 const KS_CRITICAL = 1.36;
-
-export interface EventComparison {
-  readonly file: string;
-  readonly experiment: string;
-  readonly setting: string;
-  readonly column: string;
-  readonly measuredN: number;
-  readonly simulatedN: number;
-  readonly measured: readonly [number, number, number];
-  readonly simulated: readonly [number, number, number];
-  /** Measured points within the simulated 5 to 95 %. */
-  readonly inside: number;
-  readonly distance: number;
-  readonly bound: number;
-  /** 'KS' or 'range'. */
-  readonly rule: string;
-  readonly within: boolean;
-}
-
-export interface AccuracyGoal {
-  readonly name: string;
-  readonly value: number;
-  readonly limit: number;
-  readonly met: boolean;
-  readonly n: number;
-}
-
-export interface ValidationReport {
-  readonly rows: readonly ComparedRow[];
-  readonly events: readonly EventComparison[];
-  readonly problems: readonly ProblemRow[];
-  /** Empty unless `ValidationOptions.published` is set. */
-  readonly published: readonly PublishedFigure[];
-  readonly goals: readonly AccuracyGoal[];
-  /** Progress at the interruption; null if the validation finished. */
-  readonly interrupted: { readonly done: number; readonly total: number } | null;
-}
 
 export interface ValidationOptions {
   readonly setup: ValidationSetup;

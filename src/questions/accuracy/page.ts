@@ -3,8 +3,8 @@
 import { type ConstantEntry, groupsBy } from '../../../engine/core/index.ts';
 import { isClose } from '../../analyze/statistics/error-table.ts';
 import { MODEL_REVISION } from '../../run/version.ts';
-import type { EventComparison, ValidationReport } from './ask.ts';
 import type { PublishedFigure } from './published.ts';
+import type { EventComparison, ValidationReport } from './result.ts';
 import { type ErrorLine, errorLines, publishedErrors } from './tables.ts';
 
 const COUNTED = `A setting counts if etcd and its client used at most one core together. For p99, the whole machine

@@ -8,9 +8,9 @@ import {
   isClose,
 } from '../../analyze/statistics/error-table.ts';
 import { csvOf } from '../../output/csv.ts';
-import type { AccuracyGoal, EventComparison, ValidationReport } from './ask.ts';
 import { type ComparedRow, median } from './compare.ts';
 import type { PublishedFigure } from './published.ts';
+import type { AccuracyGoal, EventComparison, ValidationReport } from './result.ts';
 import type { ProblemRow } from './rows.ts';
 
 export interface ErrorLine {

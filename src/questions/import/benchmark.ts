@@ -2,7 +2,7 @@
 
 import type { BenchmarkScenario, TemplateValues } from '../../../spec/scenario/index.ts';
 import { Redaction } from '../../benchmarks/redaction/redaction.ts';
-import type { ScenarioSource } from '../../benchmarks/redaction/stored-text.ts';
+import type { ScenarioWithText } from '../../benchmarks/redaction/stored-text.ts';
 import { storedText } from '../../benchmarks/redaction/stored-text.ts';
 import type { Diagnostic } from '../../import/text/diagnostics.ts';
 import { keyOf } from '../../import/text/json.ts';
@@ -34,7 +34,7 @@ function warningsOf({ keptFiles, inputs }: Redaction, given: TemplateValues): Di
   return [embedded, { level: 'warning', file: '', message, hint }];
 }
 
-export function benchmarkImport(source: ScenarioSource): BenchmarkImport {
+export function benchmarkImport(source: ScenarioWithText): BenchmarkImport {
   const scenarios = source.points.map(({ scenario }) => scenario);
   const benchmark = benchmarkOf(scenarios[0])!;
   const redaction = new Redaction(scenarios, { staysRunnable: true });

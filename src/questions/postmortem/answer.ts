@@ -47,7 +47,7 @@ function changesTable(changes: readonly ChangedMetric[]): Block {
 }
 
 export function postmortemAnswer(result: PostmortemResult, commandOf: CommandOf): Answer {
-  const { from, to, seconds } = result.incident;
+  const { from, to } = result.incident;
   const rows = result.candidates
     .slice(0, RANKED)
     .map(({ fault, magnitude, explained }) => [
@@ -59,6 +59,6 @@ export function postmortemAnswer(result: PostmortemResult, commandOf: CommandOf)
     section('Candidates', table([right('explained'), 'fault', 'magnitude'], rows)),
     section('Changes', changesTable(result.changes)),
   ];
-  const title = `Incident: ${from} to ${to}, ${seconds} s`;
+  const title = `Incident: ${from} to ${to}, ${result.incidentSeconds} s`;
   return { ...findingOf(result, commandOf), details: () => ({ title, sections }) };
 }

@@ -156,8 +156,8 @@ export async function askPostmortem(
     incident: {
       from: clock(observation.from + incident.from),
       to: clock(observation.from + incident.to),
-      seconds: Math.round(incident.to - incident.from),
     },
+    incidentSeconds: Math.round(incident.to - incident.from),
     verdict: found.verdict,
     candidates: found.ranking.map((fit) => ({
       fault: fit.candidate.name,

@@ -28,7 +28,8 @@ export interface ChangedMetric {
 
 export interface PostmortemResult {
   /** `from` and `to` are times such as 2025-01-01T12:03:00Z. */
-  readonly incident: { readonly from: string; readonly to: string; readonly seconds: number };
+  readonly incident: { readonly from: string; readonly to: string };
+  readonly incidentSeconds: number;
   readonly verdict: PostmortemVerdict;
   readonly candidates: readonly RankedFault[];
   readonly changes: readonly ChangedMetric[];

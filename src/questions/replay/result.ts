@@ -1,3 +1,4 @@
+/** The result of `replay` beside that of its run: what became of the trace's requests and pods. */
 import { countOf } from '../../../engine/metrics/index.ts';
 import { API_REQUESTS_METRIC } from '../../analyze/runs/pods.ts';
 import type { Trace } from '../../import/replay/types.ts';

@@ -56,6 +56,7 @@ import { webhooksOf } from './webhooks.ts';
 import { withoutUnreadFlags, writtenOf } from './written.ts';
 
 const S = 1e9;
+const { readOnly: READ_ONLY, mutating: MUTATING } = IN_FLIGHT_DEFAULTS;
 
 export const apiServerGates: readonly ApiServerGate[] = [
   'APIResponseCompression',
@@ -347,11 +348,8 @@ class Parts {
       ...pathSettingsOf(v),
       eventsEtcd: v.eventsEtcd,
       priorityAndFairness: flags.boolean('enable-priority-and-fairness', true),
-      maxRequestsInFlight: flags.number('max-requests-inflight', IN_FLIGHT_DEFAULTS.readOnly),
-      maxMutatingRequestsInFlight: flags.number(
-        'max-mutating-requests-inflight',
-        IN_FLIGHT_DEFAULTS.mutating,
-      ),
+      maxRequestsInFlight: flags.number('max-requests-inflight', READ_ONLY),
+      maxMutatingRequestsInFlight: flags.number('max-mutating-requests-inflight', MUTATING),
       requestTimeoutNs: flags.durationNs('request-timeout', 60 * S),
       minRequestTimeoutNs: flags.number('min-request-timeout', 1800) * S,
       shutdownDelayNs: flags.durationNs('shutdown-delay-duration', 0),

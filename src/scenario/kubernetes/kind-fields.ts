@@ -1,3 +1,4 @@
+/** Checks that an object set has only the fields that its kind takes. */
 import { type ObjectSetValue, objectSetGroup } from '../fields/kubernetes-objects.ts';
 import type { Checker } from '../reader/checker.ts';
 import { groupNode } from '../reader/print-fields.ts';

@@ -1,3 +1,4 @@
+/** A round trip that is written `{ ping: FILE }`, and the loss that comes with it. */
 import type { BaseValue } from '../fields/scenario.ts';
 import { headSpan } from '../schema/descriptions.ts';
 import type { DistributionValue } from '../schema/field.ts';

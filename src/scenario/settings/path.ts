@@ -6,7 +6,7 @@ import { groupOf, wrapShorthand } from '../reader/read.ts';
 import type { Field, Group } from '../schema/field.ts';
 import { SHORT_NAMES } from '../short-names/table.ts';
 import { type DocumentNode, entryOf, type ListNode, type MapNode } from '../syntax/document.ts';
-import type { Step } from '../syntax/field-path.ts';
+import type { PathStep } from '../syntax/field-path.ts';
 import { splitPath } from '../syntax/field-path.ts';
 import { fold, nearestName, typosOf } from '../syntax/nearest.ts';
 import type { ProblemList, Source, SourceSpan } from '../syntax/problem.ts';
@@ -72,7 +72,7 @@ function withoutEntry(map: MapNode, key: string): MapNode {
 function setInGroup(
   node: DocumentNode | undefined,
   group: Group,
-  steps: readonly Step[],
+  steps: readonly PathStep[],
   target: Target,
 ): Changed {
   const [step, ...rest] = steps;
@@ -114,7 +114,7 @@ function asMap(node: DocumentNode | undefined, group: Group | null, span: Source
 function setInField(
   node: DocumentNode | undefined,
   field: Field,
-  steps: readonly Step[],
+  steps: readonly PathStep[],
   target: Target,
 ): Changed {
   if (steps.length === 0) return { node: target.value };
@@ -160,7 +160,7 @@ function withEntry(map: MapNode, key: string, value: DocumentNode, target: Targe
 function setInList(
   node: DocumentNode | undefined,
   field: Field,
-  steps: readonly Step[],
+  steps: readonly PathStep[],
   target: Target,
 ): Changed {
   const [step, ...rest] = steps;

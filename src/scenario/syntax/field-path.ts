@@ -1,7 +1,7 @@
 /** The syntax of a field path, such as `a.b[0].c["d.e"]`. */
 
 /** One path segment. `rest` is the path from this segment on, for keys that contain dots. */
-export interface Step {
+export interface PathStep {
   readonly name: string;
   readonly rest: string;
 }
@@ -9,8 +9,8 @@ export interface Step {
 const STEPS_MAX = 50;
 
 /** Splits a path such as `a.b[0].c["d.e"]` into segments. Returns null if it is invalid. */
-export function splitPath(path: string): readonly Step[] | null {
-  const steps: Step[] = [];
+export function splitPath(path: string): readonly PathStep[] | null {
+  const steps: PathStep[] = [];
   const step = /\[\s*(?:"([^"]*)"|'([^']*)'|([^\]"']+))\s*\]|([^.[\]]+)/y;
   let at = 0;
   while (at < path.length) {
