@@ -5,13 +5,14 @@ import { Interrupted } from '../host/interrupted.ts';
 import { UserError } from '../host/user-error.ts';
 import { RunFailure } from '../run/failure.ts';
 import { VERSION } from '../run/version.ts';
+import { InvalidScenario } from '../scenario/syntax/invalid-scenario.ts';
+import type { Problem } from '../scenario/syntax/problem.ts';
+import { renderProblem } from '../scenario/syntax/problem.ts';
+import { printable } from '../scenario/syntax/saved-text.ts';
 import { CommandLine } from './command-line.ts';
 import { HIDDEN_VALUE } from './credentials.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
 import type { Io } from './io.ts';
-
-/** Thrown after a scenario's errors have been printed. */
-export class InvalidScenario extends Error {}
 
 /** `NAME=` or `...variables.NAME=`, and then anything but a small number. */
 const VARIABLE = /((?:^|@|\.variables\.)\w+=)(?![\d.,]{1,5}[a-z]{0,2}$).+/s;
@@ -23,6 +24,17 @@ function withoutVariables(argv: readonly string[]): string {
   return line
     .as(line.command, line.operands.map(hidden))
     .mapFlags(({ name, value }) => ({ name, value: value && hidden(value) })).text;
+}
+
+export function printProblems(problems: readonly Problem[], io: Io): void {
+  const { red, bold } = io.errColors;
+  for (const problem of problems) {
+    const text = printable(renderProblem(problem));
+    // Highlight the leading error code, which users search for.
+    io.err(
+      `${red(bold(text.slice(0, problem.code.length)))}${text.slice(problem.code.length)}\n\n`,
+    );
+  }
 }
 
 function reportUserError(error: UserError, io: Io): ExitCode {
@@ -55,7 +67,10 @@ function reportRunFailure(error: RunFailure, argv: readonly string[], io: Io): E
 
 export function reportError(error: unknown, argv: readonly string[], io: Io): ExitCode {
   if (error instanceof Interrupted) return EXIT.interrupted;
-  if (error instanceof InvalidScenario) return EXIT.invalidScenario;
+  if (error instanceof InvalidScenario) {
+    printProblems(error.problems, io);
+    return EXIT.invalidScenario;
+  }
   if (error instanceof UserError) return reportUserError(error, io);
   if (error instanceof RunFailure) return reportRunFailure(error, argv, io);
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);

@@ -18,13 +18,13 @@ import { type Experiment, expandExperiment } from '../scenario/experiments/exper
 import type { ParseOptions } from '../scenario/experiments/parse-options.ts';
 import type { SweepOptions } from '../scenario/experiments/sweep-file.ts';
 import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import { inItsLayer, recording } from '../scenario/reader/layers.ts';
 import type { DiskProfile } from '../scenario/schema/value-types.ts';
-import { type Problem, renderProblem } from '../scenario/syntax/problem.ts';
-import { printable } from '../scenario/syntax/saved-text.ts';
+import type { Problem } from '../scenario/syntax/problem.ts';
 import type { Benchmarks, Composed } from '../sources/benchmark/compose.ts';
 import { benchmarkError } from '../sources/benchmark/error.ts';
 import { findScenario } from '../sources/bundled.ts';
-import { inItsLayer, readerBeside, recording } from '../sources/files/scenario-file.ts';
+import { readerBeside } from '../sources/files/scenario-file.ts';
 import { profilesOf, storedReader } from '../store/stored-scenario.ts';
 import { CommandLine, type Correction } from './command-line.ts';
 import {
@@ -33,6 +33,7 @@ import {
   type SettingsCheck,
   sweepCheck,
 } from './corrected-settings.ts';
+import { printProblems } from './errors.ts';
 import type { Io } from './io.ts';
 import { growthFor, refuseOtherGrowth, withGrowth } from './node-count.ts';
 
@@ -171,17 +172,6 @@ function pointToImport(
   const convert = `convert it: ${CommandLine.of('import', [file], { out: 'cluster.yaml' }).text}`;
   const hint = isManifest ? convert : known.hint;
   return [{ ...problems[0], code: 'WT1016', message, hint, nearest: '', expected: '', found: '' }];
-}
-
-export function printProblems(problems: readonly Problem[], io: Io): void {
-  const { red, bold } = io.errColors;
-  for (const problem of problems) {
-    const text = printable(renderProblem(problem));
-    // Highlight the leading error code, which users search for.
-    io.err(
-      `${red(bold(text.slice(0, problem.code.length)))}${text.slice(problem.code.length)}\n\n`,
-    );
-  }
 }
 
 /** Plans a run for every point and replication. */

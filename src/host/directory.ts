@@ -1,6 +1,7 @@
 /** Lists the files of a directory that a command reads. */
+
 import { type Dirent, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { isAbsolute, join, relative, sep } from 'node:path';
 import { UserError } from './user-error.ts';
 
 /** Maximum number of entries visited below one directory. */
@@ -59,4 +60,9 @@ export function tooManyEntries(path: string): UserError {
     path,
     hint: 'Pass the subdirectory that contains the manifests.',
   });
+}
+
+export function isInside(directory: string, path: string): boolean {
+  const rest = relative(directory, path);
+  return rest.split(sep)[0] !== '..' && !isAbsolute(rest);
 }

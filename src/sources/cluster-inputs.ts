@@ -1,10 +1,10 @@
 /** Reads all that an import is given: a live cluster, Prometheus, captures, files and charts. */
 
 import { basename } from 'node:path';
+import { isInside } from '../host/directory.ts';
 import type { ClusterOptions } from '../import/draft/cluster-draft.ts';
 import type { ImportInput } from '../import/dump/documents.ts';
-import type { ClusterImport } from '../import/dump/import-cluster.ts';
-import { importCluster } from '../import/dump/import-cluster.ts';
+import { type ClusterImport, importCluster } from '../import/dump/import-cluster.ts';
 import type { PastedFile } from '../import/formats/pasted-file.ts';
 import type { Observation } from '../import/prometheus/series.ts';
 import { printable } from '../scenario/syntax/saved-text.ts';
@@ -13,14 +13,10 @@ import { inputsOf, manifestFiles } from './files/inputs.ts';
 import type { SourceIo } from './io.ts';
 import { captureCluster } from './kubectl/capture.ts';
 import { gapsOf, hasSomeNodesOnly, skippedLines, unsavedNotes } from './kubectl/gaps.ts';
-import type { Capture } from './kubectl/saved.ts';
-import { saveCapture, savedCaptures } from './kubectl/saved.ts';
-import type { Fetched, SourceOptions } from './observation.ts';
-import { fetchSources, loadObservation } from './observation.ts';
+import { type Capture, saveCapture, savedCaptures } from './kubectl/saved.ts';
+import { type Fetched, fetchSources, loadObservation, type SourceOptions } from './observation.ts';
 import { isAddress } from './prometheus/address.ts';
-import type { RenderedFlags } from './rendered-inputs.ts';
-import { renderedInputs } from './rendered-inputs.ts';
-import { isInside } from './repository/files/programs.ts';
+import { type RenderedFlags, renderedInputs } from './rendered-inputs.ts';
 
 export interface ClusterSourceOptions extends SourceOptions, RenderedFlags {
   readonly partial?: boolean;

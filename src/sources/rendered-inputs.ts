@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { groupBy } from '../../engine/core/index.ts';
 import { type CaptureGap, COMPONENTS } from '../../spec/scenario/index.ts';
-import { isDirectory } from '../host/directory.ts';
+import { isDirectory, isInside } from '../host/directory.ts';
 import { UserError } from '../host/user-error.ts';
 import type { ImportInput } from '../import/dump/documents.ts';
 import type { Diagnostic } from '../import/text/diagnostics.ts';
@@ -15,7 +15,6 @@ import { jobOptions } from './rendering/jobs.ts';
 import { render } from './rendering/render.ts';
 import { DEPLOYS, RELEASES } from './repository/deployers/deployers.ts';
 import type { RepositoryDeployment } from './repository/deployment.ts';
-import { isInside } from './repository/files/programs.ts';
 import type { RenderToolOptions } from './repository/render/tools.ts';
 
 export interface RenderedFlags extends RenderToolOptions {

@@ -1,42 +1,32 @@
 /** `wavetank gate`: judges manifests, a scenario or stored results against a baseline. */
 
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { createHash } from 'node:crypto';
 import { type Command, Option } from 'commander';
-import {
-  DEFAULT_TOLERANCES,
-  type Tolerances,
-  withTolerances,
-} from '../../analyze/verdicts/tolerances.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { UserError } from '../../host/user-error.ts';
-import { addedOfSides } from '../../questions/gate/added-figures.ts';
-import { type CheckReport, checkAnswer } from '../../questions/gate/answer/ci.ts';
+import { githubAnnotations } from '../../questions/gate/answer/annotations.ts';
+import { type CheckReport, checkAnswer, checkMarkdown } from '../../questions/gate/answer/ci.ts';
 import { gateJson } from '../../questions/gate/answer/json.ts';
-import { lacksLoad } from '../../questions/gate/exercises/standard.ts';
+import type { ReportFlags } from '../../questions/gate/answer/reports.ts';
+import { reportFiles } from '../../questions/gate/answer/reports.ts';
+import type { GateQuestion } from '../../questions/gate/ask.ts';
+import { askGate, tolerancesOf } from '../../questions/gate/ask.ts';
+import type { SelectionFlags } from '../../questions/gate/clusters.ts';
 import { gateStatus } from '../../questions/gate/judge/baseline.ts';
-import { type JudgedProposal, judgeProposal } from '../../questions/gate/judge/judge.ts';
+import type { ClusterFlags } from '../../questions/gate/layers.ts';
 import { PROFILES } from '../../questions/plan/size/profiles.ts';
+import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
+import type { InputFlags } from '../../sources/gate/inputs.ts';
+import { readGateInputs } from '../../sources/gate/inputs.ts';
+import { appendSummary, removeEarlierVerdicts, writeErrorReports } from '../../store/gate-files.ts';
+import { writeStudyFile } from '../../store/replaceable.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
+import { withBenchmarks } from '../benchmark/flags.ts';
 import type { CommandLine } from '../command-line.ts';
-import { InvalidScenario, reportError } from '../errors.ts';
-import { EXIT } from '../exit-codes.ts';
+import { reportError } from '../errors.ts';
 import { judgeAsWritten, type WrittenFlags } from '../gate/as-written.ts';
-import { isBenchmarkSide, onCluster } from '../gate/benchmark-sides.ts';
-import { judgeClusters, type SelectionFlags } from '../gate/clusters.ts';
-import { removeEarlierVerdicts } from '../gate/earlier-verdicts.ts';
 import { ErrorLog } from '../gate/error-log.ts';
-import type { RepositoryFlags } from '../gate/manifests.ts';
-import { type ClusterFlags, plainScenario, proposalOfScenario } from '../gate/proposal.ts';
-import {
-  checkReportFiles,
-  workflowCommands,
-  writeErrorReports,
-  writeReports,
-} from '../gate/reports.ts';
-import { readSide, readSideAt, type Side } from '../gate/sides.ts';
-import { GateSimulation, type SimulationFlags } from '../gate/simulation.ts';
+import { GateSimulation } from '../gate/simulation.ts';
 import type { CommandIo, Io } from '../io.ts';
 import {
   collect,
@@ -53,139 +43,48 @@ import {
   withExecutor,
 } from '../options.ts';
 import { withRendering } from '../render-options.ts';
-import type { CommandOutcome, OutputFormat } from '../reply.ts';
+import type { CommandOutcome, OutputFormat, Reply } from '../reply.ts';
+import { sourceIo } from '../source-io.ts';
 
-export interface GateCommandOptions
-  extends TakesBenchmarks,
-    WrittenFlags,
-    ClusterFlags,
-    SimulationFlags,
-    SelectionFlags,
-    RepositoryFlags {
+export interface GateCommandOptions extends WrittenFlags, InputFlags, ClusterFlags, SelectionFlags {
   readonly output?: OutputFormat;
   readonly strict?: boolean;
-  readonly baseline: readonly string[];
-  readonly baseRef?: string;
   readonly tolerance: readonly string[];
-  readonly allowMissingBaseline?: boolean;
 }
 
-function readTolerances(earlier: Tolerances, text: string): Tolerances {
-  const tolerances = withTolerances(earlier, text);
-  if (tolerances !== null) return tolerances;
-  throw new UserError({
-    code: 'WT8038',
-    message: `--tolerance: cannot read '${text}'`,
-    path: '',
-    hint: 'example: cpu=50%,memory=1GiB,health=10s,redundancy=any',
-  });
+/**
+ * The annotations, and the commands that keep the runner from reading a name in the answer as a
+ * command. Their token is a hash of all names, so no name can contain it.
+ */
+function workflowCommands(
+  report: CheckReport,
+  { isOnGithub }: ReportFlags,
+): Pick<Reply, 'raw' | 'trailer'> {
+  if (!isOnGithub || report.proposal === undefined) return {};
+  const token = createHash('sha256').update(checkMarkdown(report)).digest('hex');
+  return {
+    raw: `${githubAnnotations(report)}::stop-commands::${token}\n`,
+    trailer: `::${token}::\n`,
+  };
 }
 
-/** The baseline; with --allow-missing-baseline, a text if it is missing. */
-function baselineOf(head: Side, options: GateCommandOptions, io: Io): Side | string | undefined {
-  const { baseline, baseRef, allowMissingBaseline } = options;
-  if (baseRef === undefined && baseline.length === 0) return undefined;
-  // Only manifests add up. Of other baselines, the last one counts.
-  const names = head.kind === 'manifests' ? baseline : baseline.slice(-1);
-  // The directory of a first run does not exist yet, and can have the name of a bundled example.
-  const isAbsent =
-    head.kind === 'results' && names.some((name) => name !== '-' && !existsSync(name));
-  if (allowMissingBaseline && isAbsent) return `the baseline '${names[0]}' has no results`;
-  const base = baseRef === undefined ? readSide(names, io) : readSideAt(baseRef, head);
-  if (!allowMissingBaseline || base.kind === 'scenario') return base;
-  if (base.kind === 'manifests' && head.kind !== 'results') {
-    return base.paths.length > 0 ? base : `the baseline '${base.name}' has no manifests`;
-  }
-  const hasResults = base.kind === 'results' && existsSync(join(base.name, 'manifest.json'));
-  return hasResults ? base : `the baseline '${base.name}' has no results`;
-}
-
-/** Whether the gate must build the scenarios itself, and add the standard load. */
-function isProposal(
-  head: Side,
-  base: Side | string | undefined,
-  options: GateCommandOptions,
-  io: Io,
-): boolean {
-  const hasCluster = options.over.length > 0 || (options.nodes ?? options.profile) !== undefined;
-  if (head.kind === 'manifests' && (hasCluster || base !== undefined)) return true;
-  if (typeof base === 'object') {
-    const isIdle = (side: Side): boolean =>
-      side.kind === 'scenario' && lacksLoad(plainScenario(side, io));
-    return hasCluster || base.kind === 'manifests' || (isIdle(head) && isIdle(base));
-  }
-  if (head.kind !== 'manifests' && (!hasCluster || base !== undefined)) return false;
-  throw new UserError({
-    code: 'WT8033',
-    message: `'${head.name}' contains no results, and there is no baseline to compare it with`,
-    path: head.name,
-    hint: 'Add --base-ref origin/main, or --baseline PATH. For new manifests, add --over or --nodes.',
-  });
-}
-
-async function judged(
+function judged(
   paths: readonly string[],
   typed: CommandLine,
-  options: GateCommandOptions,
+  given: GateCommandOptions,
   simulation: GateSimulation,
   io: Io,
 ): Promise<CheckReport> {
-  if ([...paths, ...options.baseline, ...options.over].filter((name) => name === '-').length > 1) {
-    const [message, hint] = ['standard input can be read only once', 'Write one side to a file.'];
-    throw new UserError({ code: 'WT8091', message, path: '-', hint });
-  }
-  const head = readSide(paths, io, options.baseRef !== undefined);
-  const base = baselineOf(head, options, io);
-  checkReportFiles(options);
-  const { benchmarks } = options;
-  if (benchmarks && isBenchmarkSide(head, io)) {
-    const place = (side: Side): Side =>
-      onCluster(side, options.baseRef === undefined ? side.name : head.name, benchmarks, io);
-    return judgeAsWritten(
-      place(head),
-      typeof base === 'object' ? place(base) : base,
-      options,
-      simulation,
-      io,
-    );
-  }
-  if (options.over.length === 0) benchmarks?.refuseFlags(head.name, benchmarks.toolFlags);
-  if (!isProposal(head, base, options, io))
-    return judgeAsWritten(head, base, options, simulation, io);
-  if (typeof base === 'string') {
-    return {
-      name: head.name,
-      thresholds: [],
-      changes: [],
-      uncompared: `${base}, so nothing was compared`,
-    };
-  }
-  const ofScenario = async (): Promise<JudgedProposal> => {
-    const { proposal, sources } = await proposalOfScenario(head, base ?? head, options, io);
-    simulation.sources = sources;
-    return judgeProposal(proposal, simulation, options);
+  const options = { ...given, tolerances: tolerancesOf(given.tolerance) };
+  const inputs = readGateInputs(paths, options, { ...io, ...sourceIo(io) });
+  const question: GateQuestion = {
+    ...options,
+    needsDurations: (given.benchmark ?? given.bencher) !== undefined,
+    judgeAsWritten: () => judgeAsWritten(inputs.head, inputs.base, options, simulation, io),
+    onStandard: (before, after) =>
+      simulation.write([after], [before], typed.repeated(shownOptions(options, [after]).set).text),
   };
-  const { report, standard } = await (head.kind === 'manifests'
-    ? judgeClusters(head, base, options, simulation, io)
-    : ofScenario());
-  if (standard)
-    await simulation.write(
-      [standard.after],
-      [standard.before],
-      typed.repeated(shownOptions(options, [standard.after]).set).text,
-    );
-  const isRefused =
-    options.strict && report.proposal?.unjudged.length && gateStatus(report) === EXIT.good;
-  const uncompared = isRefused
-    ? 'some changes were not judged, and --strict is set'
-    : report.uncompared;
-  const [before, after] = [standard?.before, standard?.after].map((side) => (side ? [side] : []));
-  return {
-    ...report,
-    name: head.name,
-    uncompared,
-    added: addedOfSides(options.show, before, after),
-  };
+  return askGate(inputs, question, simulation);
 }
 
 async function gateCommand(
@@ -193,27 +92,23 @@ async function gateCommand(
   given: GateCommandOptions,
   plain: CommandIo,
 ): Promise<CommandOutcome> {
-  const log = new ErrorLog(
-    plain,
-    [...paths, ...given.baseline, ...given.over, given.executor ?? ''],
-    given.isOnGithub === true,
-  );
+  const inputs = [...paths, ...given.baseline, ...given.over];
+  const log = new ErrorLog(plain, [...inputs, given.executor ?? ''], given.isOnGithub === true);
   const { io } = log;
   const simulation = new GateSimulation(given, io);
   try {
-    removeEarlierVerdicts(given, [...paths, ...given.baseline, ...given.over]);
+    const reports = reportFiles(given);
+    removeEarlierVerdicts(reports, given.out, inputs);
     simulation.refuseUnmodelledFlags();
-    const tolerances = given.tolerance.reduce(readTolerances, DEFAULT_TOLERANCES);
-    const needsDurations = (given.benchmark ?? given.bencher) !== undefined;
-    const options = { ...given, tolerances, needsDurations };
-    const report = await judged(paths, plain.typed(), options, simulation, io);
-    writeReports(report, options);
+    const report = await judged(paths, plain.typed(), given, simulation, io);
+    for (const { path, kind, text } of reports) writeStudyFile(path, kind, text(report));
+    appendSummary(given.stepSummary, () => checkMarkdown(report));
     return {
       code: gateStatus(report),
       report,
       answers: [checkAnswer(report)],
       json: () => gateJson(report, gateStatus(report)),
-      ...(given.output !== 'json' && workflowCommands(report, options)),
+      ...(given.output !== 'json' && workflowCommands(report, given)),
     };
   } catch (error) {
     if (!(error instanceof InvalidScenario || error instanceof UserError)) throw error;

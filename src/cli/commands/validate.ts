@@ -6,13 +6,17 @@ import { span } from '../../output/answer.ts';
 import { validAnswer } from '../../output/diagnosis/note-text.ts';
 import { counted } from '../../output/format.ts';
 import { type CatalogEntry, metricCatalog } from '../../questions/list/metric-catalog.ts';
-import type { Catalog } from '../../questions/validate/ask.ts';
-import { implausible, scenariosOf, withoutEffect } from '../../questions/validate/ask.ts';
+import {
+  type Catalog,
+  implausible,
+  scenariosOf,
+  withoutEffect,
+} from '../../questions/validate/ask.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
-import { reportError } from '../errors.ts';
+import { printProblems, reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
-import { parseFile, printProblems } from '../load.ts';
+import { parseFile } from '../load.ts';
 import { examples, type Finish, setOption } from '../options.ts';
 import type { Reply } from '../reply.ts';
 

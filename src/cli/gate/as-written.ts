@@ -8,6 +8,7 @@ import { decidingSides } from '../../assess/deciding-case.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { addedOfSides } from '../../questions/gate/added-figures.ts';
 import type { CheckReport } from '../../questions/gate/answer/ci.ts';
+import type { ScenarioSide } from '../../questions/gate/inputs.ts';
 import {
   checkResults,
   failuresUnderConditions,
@@ -17,16 +18,16 @@ import { MODEL_REVISION } from '../../run/version.ts';
 import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import { withSeeds } from '../../scenario/derived/seeds.ts';
 import { expandExperiment } from '../../scenario/experiments/experiment.ts';
+import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { Benchmarks } from '../../sources/benchmark/compose.ts';
+import type { Side } from '../../sources/gate/sides.ts';
 import { readResults } from '../../store/read-results.ts';
 import { type ResultSet, summarizeSet } from '../../store/result-set.ts';
 import { simulatedSet } from '../../study/compare-settings.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { CommandLine } from '../command-line.ts';
-import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
-import { loadScenario, printProblems } from '../load.ts';
-import type { ScenarioSide, Side } from './sides.ts';
+import { loadScenario } from '../load.ts';
 import type { GateSimulation, SimulationFlags } from './simulation.ts';
 
 export interface WrittenFlags
@@ -43,16 +44,10 @@ type ReadSide =
   | ResultSet
   | (Pick<ResultSet, 'name' | 'command'> & { readonly points: AskedCase[] });
 
-function casesOf(
-  side: ScenarioSide,
-  flags: WrittenFlags,
-  simulation: GateSimulation,
-  io: Io,
-): AskedCase[] {
+function casesOf(side: ScenarioSide, flags: WrittenFlags, simulation: GateSimulation): AskedCase[] {
   const { text, name } = side;
   const { scenario, experiment, problems } = simulation.parse(text, name, [side]);
-  printProblems(problems, io);
-  if (problems.length > 0) throw new InvalidScenario();
+  if (problems.length > 0) throw new InvalidScenario(problems);
   const written = experiment ? expandExperiment(experiment) : [{ axes: {}, scenario: scenario! }];
   return written.map(({ axes, scenario }, index) => ({
     axes,
@@ -64,7 +59,7 @@ function casesOf(
 function readSide(side: Side, flags: WrittenFlags, simulation: GateSimulation, io: Io): ReadSide {
   if (side.kind !== 'scenario') return readResults(side.name, io);
   const { seeds, seed, benchmarks } = flags;
-  const cases = casesOf(side, flags, simulation, io);
+  const cases = casesOf(side, flags, simulation);
   const command = CommandLine.of('run', [side.name], {
     ...(side.variables && benchmarks?.clusterFlags),
     set: shownOptions(flags, cases).set,

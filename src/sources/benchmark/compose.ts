@@ -10,12 +10,13 @@ import { hasNodes } from '../../questions/gate/cluster/cluster.ts';
 import { layered } from '../../questions/gate/cluster/merge.ts';
 import type { Profile } from '../../questions/plan/size/profiles.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
+import { readerOfLayers, type ScenarioFile } from '../../scenario/reader/layers.ts';
 import { readPlain } from '../../scenario/syntax/document.ts';
 import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
 import { printYaml } from '../../scenario/syntax/print-yaml.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
 import { CLUSTER_NODES, findScenario } from '../bundled.ts';
-import { readerBeside, readerOfLayers, type ScenarioFile } from '../files/scenario-file.ts';
+import { readerBeside } from '../files/scenario-file.ts';
 import { benchmarkError } from './error.ts';
 import { type VariableFlags, variablesFor } from './variables.ts';
 

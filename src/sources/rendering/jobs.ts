@@ -1,5 +1,6 @@
 /** What a command wants to know about a repository. A job is plain data, for another process. */
 import { resolve } from 'node:path';
+import { isInside } from '../../host/directory.ts';
 import { sizeOfFile } from '../../host/files.ts';
 import type { RepositoryChange } from '../../questions/gate/repository-change.ts';
 import { readChange } from '../repository/changes/change.ts';
@@ -7,7 +8,6 @@ import type { RepositoryReadOptions } from '../repository/changes/selection.ts';
 import { type RepositoryDeployment, readDeployment } from '../repository/deployment.ts';
 import { repositoryAt } from '../repository/files/committed.ts';
 import { type GivenPath, repositoryOn } from '../repository/files/disk.ts';
-import { isInside } from '../repository/files/programs.ts';
 import type { Repository } from '../repository/files/tree.ts';
 import type { RenderHooks } from '../repository/render/tools.ts';
 

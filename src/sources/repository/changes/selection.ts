@@ -1,11 +1,11 @@
 /** Applies the user's choice of paths, and opens both sides of a repository. */
 
+import type { GivenVersion } from '../../../questions/gate/inputs.ts';
 import { holdsObjects } from '../files/kinds.ts';
 import { baseOf, isWithin, matcher, parentOf, restOf } from '../files/paths.ts';
 import { type Repository, Tree, type TreeFile } from '../files/tree.ts';
 import { type RenderHooks, type RenderToolOptions, Tools } from '../render/tools.ts';
 import { Deployed } from '../roots/deployed.ts';
-import type { GivenVersion } from '../roots/kube-versions.ts';
 import { Reach } from './reach.ts';
 
 export interface RepositoryReadOptions extends RenderToolOptions, RenderHooks {

@@ -5,11 +5,11 @@ import {
   DIRECTORY_ENTRIES_MAX,
   entriesOf,
   isDirectory,
+  isInside,
   tooManyEntries,
 } from '../../../host/directory.ts';
 import { Git } from './git.ts';
 import { childOf, isWithin } from './paths.ts';
-import { isInside } from './programs.ts';
 import { OUTSIDE_LINK, type Repository, Tree, TreeFile } from './tree.ts';
 
 /** A path that the user passed. A file comes with its text, as a pipe is read only once. */

@@ -1,12 +1,8 @@
 /** Finds programs on the PATH, except where a pull request can have put them. */
-import { existsSync } from 'node:fs';
-import { delimiter, isAbsolute, join, relative, sep } from 'node:path';
-import { isDirectory } from '../../../host/directory.ts';
 
-export function isInside(directory: string, path: string): boolean {
-  const rest = relative(directory, path);
-  return rest.split(sep)[0] !== '..' && !isAbsolute(rest);
-}
+import { existsSync } from 'node:fs';
+import { delimiter, isAbsolute, join, sep } from 'node:path';
+import { isDirectory, isInside } from '../../../host/directory.ts';
 
 /** npx puts the `node_modules/.bin` of the working directory first on the PATH. */
 export function trustedPath(workTree?: string): string[] {

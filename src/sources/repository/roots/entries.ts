@@ -1,6 +1,7 @@
 /** Finds what someone may apply by hand or from CI: overlays, charts and plain files. */
 
 import { textOf } from '../../../import/text/json.ts';
+import type { GivenVersion } from '../../../questions/gate/inputs.ts';
 import { DEPLOYS, RELEASES } from '../deployers/deployers.ts';
 import { isDocsOrCode, isManifestName, mayBeImportable } from '../files/kinds.ts';
 import { baseOf, childOf, isWithin, parentOf, restOf } from '../files/paths.ts';
@@ -11,7 +12,6 @@ import { kustomizeRecipe } from '../render/kustomize.ts';
 import { KUSTOMIZATION_NAMES } from '../render/overlay-files.ts';
 import { plainRecipe, type Recipe, type Workspace } from '../render/recipe.ts';
 import { clusterOfPath, isEnvironment, isTestOverlay, sampleDirectoryOf } from './conventions.ts';
-import type { GivenVersion } from './kube-versions.ts';
 import { withDeployedSamples } from './samples.ts';
 
 export interface Entry {

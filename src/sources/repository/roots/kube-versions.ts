@@ -1,19 +1,11 @@
 /** Finds the Kubernetes version that the charts of a cluster see. */
 
 import { at, textOf } from '../../../import/text/json.ts';
+import type { GivenVersion } from '../../../questions/gate/inputs.ts';
 import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { kindPattern } from '../files/kinds.ts';
 import type { Tree } from '../files/tree.ts';
 import { clusterOfPath, sampleDirectoryOf } from './conventions.ts';
-
-/** A version from the command line. Of several, the last one counts. */
-export interface GivenVersion {
-  readonly version: string;
-  /** Absent for all clusters. */
-  readonly cluster?: string;
-  /** It wins over the manifests. */
-  readonly isOverride?: boolean;
-}
 
 export interface KubeVersion {
   readonly version: string;

@@ -1,25 +1,22 @@
 /** Reads one side of a gate: stored results, a scenario or manifests, from disk or from git. */
+
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { entriesOf, filesBelow, isDirectory } from '../../host/directory.ts';
 import { DATA_BYTES_MAX, orEmpty, readTextFile, textOfBytes } from '../../host/files.ts';
 import { UserError } from '../../host/user-error.ts';
+import type { ScenarioSide } from '../../questions/gate/inputs.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
 import type { FileReader } from '../../scenario/reader/distribution.ts';
 import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
-import { exampleFiles, experimentNames, findScenario } from '../../sources/bundled.ts';
-import { readerBeside, type ScenarioFile } from '../../sources/files/scenario-file.ts';
-import { repositoryAt } from '../../sources/repository/files/committed.ts';
-import type { GivenPath } from '../../sources/repository/files/disk.ts';
-import { Git } from '../../sources/repository/files/git.ts';
-import { isManifestName } from '../../sources/repository/files/kinds.ts';
-import type { Repository } from '../../sources/repository/files/tree.ts';
 import { headOf } from '../../store/listed-files.ts';
-import type { Io } from '../io.ts';
-
-export interface ScenarioSide extends ScenarioFile {
-  readonly kind: 'scenario';
-}
+import { exampleFiles, experimentNames, findScenario } from '../bundled.ts';
+import { readerBeside } from '../files/scenario-file.ts';
+import { repositoryAt } from '../repository/files/committed.ts';
+import type { GivenPath } from '../repository/files/disk.ts';
+import { Git } from '../repository/files/git.ts';
+import { isManifestName } from '../repository/files/kinds.ts';
+import type { Repository } from '../repository/files/tree.ts';
 
 export interface ManifestSide {
   readonly kind: 'manifests';
@@ -34,6 +31,10 @@ export type Side =
   | { readonly kind: 'results'; readonly name: string }
   | ScenarioSide
   | ManifestSide;
+
+export interface SideIo {
+  readonly packageRoot: string;
+}
 
 const READ = { bytesMax: DATA_BYTES_MAX, what: 'manifest or scenario' };
 const SCENARIO = /^\s*["']?apiVersion["']?:\s*["']?wavetank\/v/m;
@@ -66,7 +67,12 @@ function holdsOtherFiles(directory: string): boolean {
   });
 }
 
-function readPath(name: string, { packageRoot }: Io, isVersioned: boolean, isAlone: boolean): Side {
+function readPath(
+  name: string,
+  { packageRoot }: SideIo,
+  isVersioned: boolean,
+  isAlone: boolean,
+): Side {
   const isKnown =
     name === '-' ||
     existsSync(name) ||
@@ -91,7 +97,7 @@ function readPath(name: string, { packageRoot }: Io, isVersioned: boolean, isAlo
 }
 
 /** With `isVersioned`, a directory is part of a repository, whatever a change has put into it. */
-export function readSide(names: readonly string[], io: Io, isVersioned = false): Side {
+export function readSide(names: readonly string[], io: SideIo, isVersioned = false): Side {
   const sides = names.map((name) => readPath(name, io, isVersioned, names.length === 1));
   if (sides.length === 1) return sides[0];
   const paths = sides.flatMap((side) => {

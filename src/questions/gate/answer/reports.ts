@@ -1,0 +1,33 @@
+/** The reports for CI systems that the flags ask for. */
+
+import type { ReportFile } from '../../../store/gate-files.ts';
+import type { CheckReport } from './ci.ts';
+import { bencherJson, checkMarkdown, githubBenchmark, junitXml } from './ci.ts';
+
+export interface ReportFlags {
+  readonly junit?: string;
+  readonly benchmark?: string;
+  readonly bencher?: string;
+  readonly markdown?: string;
+  /** Path of the GitHub Actions job summary, from GITHUB_STEP_SUMMARY. */
+  readonly stepSummary?: string;
+  /** From GITHUB_ACTIONS. */
+  readonly isOnGithub?: boolean;
+}
+
+export interface Report extends ReportFile {
+  text(of: CheckReport): string;
+}
+
+export function reportFiles({ junit, benchmark, bencher, markdown }: ReportFlags): Report[] {
+  const bigger = benchmark?.replace(/(\.json)?$/, '-bigger.json');
+  const at = (path: string | undefined, kind: Report['kind'], text: Report['text']): Report[] =>
+    path === undefined ? [] : [{ path, kind, text }];
+  return [
+    ...at(junit, 'junit', junitXml),
+    ...at(bencher, 'bencher', bencherJson),
+    ...at(markdown, 'markdown', checkMarkdown),
+    ...at(benchmark, 'benchmark', (report) => githubBenchmark(report, true)),
+    ...at(bigger, 'benchmark', (report) => githubBenchmark(report, false)),
+  ];
+}
