@@ -17,7 +17,15 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { ROOT } from './build.mjs';
-import { copyInputs, FIXTURES, GENERATING, STORING, type StoredData } from './stored-data.ts';
+import {
+  copyInputs,
+  DIAGNOSED,
+  type DiagnosedResults,
+  FIXTURES,
+  GENERATING,
+  STORING,
+  type StoredData,
+} from './stored-data.ts';
 
 const OUTPUT_BYTES_MAX = 1 << 30;
 const KEPT = /^stored\/|\.yaml$|^(examples|experiments)\/.*\.yml$|^experiments.*\.csv$/;
@@ -28,13 +36,29 @@ const LARGE = [
   /^stored\/(?!run|cluster|shard).*\/runs\//,
 ];
 
+function output(checkout: string, cwd: string, argv: readonly string[]): string {
+  const options = { cwd, encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX } as const;
+  return spawnSync(process.execPath, [join(checkout, 'build/cli.mjs'), ...argv], options).stdout;
+}
+
+function contentsOf(folder: string, paths: readonly string[]): StoredData['files'] {
+  return Object.fromEntries(
+    paths.map((path) => [path, readFileSync(join(folder, path), 'latin1')]),
+  );
+}
+
+function diagnosed(checkout: string, folder: string, name: string): DiagnosedResults {
+  cpSync(join(ROOT, FIXTURES, `${name}.yaml`), join(folder, `${name}.yaml`));
+  const argv = ['run', `${name}.yaml`, '--jobs', '1', '-o', 'json', '--out', name];
+  const { exitStatus, points } = JSON.parse(output(checkout, folder, argv));
+  const first = points[0].diagnosis?.causes[0];
+  const runs = readdirSync(join(folder, name, 'runs')).map((file) => `${name}/runs/${file}`);
+  const files = contentsOf(folder, [`${name}/manifest.json`, ...runs]);
+  return { name, exitStatus, cause: first && { kind: first.kind, name: first.name }, files };
+}
+
 function record(checkout: string, folder: string): StoredData {
-  const printed = (argv: readonly string[]): string =>
-    spawnSync(process.execPath, [join(checkout, 'build/cli.mjs'), ...argv], {
-      cwd: folder,
-      encoding: 'utf8',
-      maxBuffer: OUTPUT_BYTES_MAX,
-    }).stdout;
+  const printed = (argv: readonly string[]): string => output(checkout, folder, argv);
   copyInputs(checkout, folder);
   for (const name of ['examples', 'experiments']) {
     cpSync(join(checkout, name), join(folder, name), { recursive: true });
@@ -53,18 +77,22 @@ function record(checkout: string, folder: string): StoredData {
   const refused: string[] = validated.match(/^\S+(?=: \d+ errors?$)/gm) ?? [];
   return {
     accepted: scenarios.filter((path) => validated.includes(`${path}:`) && !refused.includes(path)),
-    files: Object.fromEntries(
-      paths.map((path) => [path, readFileSync(join(folder, path), 'latin1')]),
-    ),
+    files: contentsOf(folder, paths),
   };
 }
 
 const [commit, checkout] = process.argv.slice(2);
 const folder = mkdtempSync(join(tmpdir(), 'wavetank-release-'));
 try {
-  const text = JSON.stringify(record(resolve(checkout), folder), null, 1);
-  const file = join(ROOT, FIXTURES, `${commit.slice(0, 7)}.json.gz`);
-  writeFileSync(file, gzipSync(text, { level: 9 }));
+  const write = (suffix: string, data: unknown): void => {
+    const file = join(ROOT, FIXTURES, `${commit.slice(0, 7)}${suffix}.json.gz`);
+    writeFileSync(file, gzipSync(JSON.stringify(data, null, 1), { level: 9 }));
+  };
+  write('', record(resolve(checkout), folder));
+  write(
+    '.diagnosed',
+    DIAGNOSED.map((name) => diagnosed(resolve(checkout), folder, name)),
+  );
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

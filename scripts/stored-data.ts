@@ -1,6 +1,7 @@
 /** The fixtures of what each release stored, and the command lines that write and open them. */
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Cause } from '../src/analyze/causes/cause.ts';
 
 export interface StoredData {
   /** The scenarios that its `validate` accepted: paths in `files`. */
@@ -8,6 +9,18 @@ export interface StoredData {
   /** Scenarios and stored results by path, with one character per byte. */
   readonly files: Readonly<Record<string, string>>;
 }
+
+/** The results of one of `DIAGNOSED`, and what the release said of them. */
+export interface DiagnosedResults {
+  readonly name: string;
+  readonly exitStatus: number;
+  /** Absent if the release gave no diagnosis, or nothing missed. */
+  readonly cause?: Pick<Cause, 'kind' | 'name'>;
+  readonly files: StoredData['files'];
+}
+
+/** Scenarios beside the fixtures, whose answers have causes, reruns and conditions. */
+export const DIAGNOSED: readonly string[] = ['slow-disk', 'paused-member', 'unequal-members'];
 
 export const FIXTURES = 'tests/testdata/released';
 

@@ -98,7 +98,7 @@ export function migrateRun(stored: StoredResult, scenario: Scenario): RunResult 
   return { ...run, metrics: { ...run.metrics, waits: new WaitReasons(run, scenario).result() } };
 }
 
-/** The rerun of 0.8.0 on a disk with the stalls and the limits of a production disk. */
+/** The rerun of 0.7.0 and 0.8.0 on a disk with the stalls and the limits of a production disk. */
 interface ProductionDisks extends Omit<ConditionEffect, 'state'> {
   /** False if only stalls were added. */
   readonly hasLimits: boolean;
