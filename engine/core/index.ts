@@ -44,6 +44,7 @@ export {
   pairSeed,
   type Stream,
 } from './stream.ts';
+export { average, sumAll, sumBy } from './sum.ts';
 export * from './time.ts';
 export type { TracedEvent, TraceOptions } from './trace.ts';
 export type { Process, Waitable } from './waitable.ts';

@@ -3,7 +3,7 @@
  * a stall outlasts them, so good disks and long timers hold office longest.
  * docs/models/stalls.md has the formulas and their errors.
  */
-import { pow } from '../../engine/core/index.ts';
+import { pow, sumAll } from '../../engine/core/index.ts';
 import type { Tail } from './tail.ts';
 
 export interface TermInput {
@@ -26,8 +26,6 @@ const TIMERS = 50;
 const PAUSE_SECONDS = { min: 0.1, max: 3600 } as const;
 const BISECTIONS = 20;
 
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
-
 /** Each follower draws a timer of one to two timeouts, and the shortest starts the election. */
 function termsOf({ tails, timeoutSeconds, termDaysMax }: TermInput): Term[] {
   return tails.flatMap((tail) =>
@@ -45,7 +43,7 @@ export function electionsPerDay(input: TermInput): number {
   if (input.tails.length < MEMBERS_MIN) return 0;
   const terms = termsOf(input);
   const ended = terms.map(({ tail, limitSeconds, days }) => days * tail(limitSeconds));
-  return sum(ended) / sum(terms.map(({ days }) => days));
+  return sumAll(ended) / sumAll(terms.map(({ days }) => days));
 }
 
 /** The length that one stall per day exceeds. */
@@ -63,14 +61,16 @@ export function dailySeconds(tail: Tail): number {
 /** The pauses of all writes. A leader's stall is one until it ends, or until the election. */
 export function pausesOf(input: TermInput): Tail {
   const { tails } = input;
-  if (tails.length < MEMBERS_MIN) return (seconds) => sum(tails.map((tail) => tail(seconds)));
+  if (tails.length < MEMBERS_MIN) return (seconds) => sumAll(tails.map((tail) => tail(seconds)));
   const terms = termsOf(input);
-  const allDays = sum(terms.map(({ days }) => days));
+  const allDays = sumAll(terms.map(({ days }) => days));
   return (seconds) => {
     const daysLed = (own: Tail, member: number): number => {
       const led = terms.slice(member * TIMERS, (member + 1) * TIMERS);
-      return own(seconds) * sum(led.map((term) => (term.limitSeconds > seconds ? term.days : 0)));
+      return (
+        own(seconds) * sumAll(led.map((term) => (term.limitSeconds > seconds ? term.days : 0)))
+      );
     };
-    return sum(tails.map(daysLed)) / allDays;
+    return sumAll(tails.map(daysLed)) / allDays;
   };
 }

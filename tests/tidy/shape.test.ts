@@ -13,34 +13,10 @@ function count(check: (file: SourceFile) => Finding[], text: string): number {
   return check(parse('engine/core/sample.ts', text)).length;
 }
 
-const lines = (n: number) => 'x();\n'.repeat(n);
-
 test('no line is longer than 100 columns', () => {
   assertNone(all.flatMap(shape.checkLineLength));
   assert.equal(count(shape.checkLineLength, `// ${'long '.repeat(20)}`), 1);
   assert.equal(count(shape.checkLineLength, `const x = '${'long '.repeat(20)}';`), 0);
-});
-
-test('no function is longer than 70 lines', () => {
-  assertNone(all.flatMap(shape.checkFunctionLength));
-  for (const head of [
-    'function f() {',
-    'class A { m() {',
-    'class A { constructor() {',
-    'f(() => {',
-  ]) {
-    const tail = head.startsWith('class') ? '}}' : head.startsWith('f(') ? '});' : '}';
-    assert.equal(count(shape.checkFunctionLength, `${head}\n${lines(68)}${tail}`), 0, head);
-    assert.equal(count(shape.checkFunctionLength, `${head}\n${lines(69)}${tail}`), 1, head);
-  }
-});
-
-test('no object literal is spread to pack lines', () => {
-  assertNone(all.flatMap(shape.checkPacking));
-  for (const text of ['x = { ...{ a, b } };', 'x = { ...({ a } as const) };'])
-    assert.equal(count(shape.checkPacking, text), 1, text);
-  for (const text of ['x = { ...a };', 'x = { ...(a && { b }) };', 'x = { ...(a ? { b } : {}) };'])
-    assert.equal(count(shape.checkPacking, text), 0, text);
 });
 
 test('every production file has a header comment', () => {

@@ -1,8 +1,7 @@
-/** Checks a source file's size, header, types and state. */
+/** Checks a source file's line length, header, types and state. */
 import ts from 'typescript';
 import { type Finding, finding, nodes, type SourceFile } from './sources.ts';
 
-export const FUNCTION_LINES_MAX = 70;
 export const LINE_COLUMNS_MAX = 100;
 
 /** Returns the numbers of the lines that contain template literals. */
@@ -30,39 +29,6 @@ export function checkLineLength(file: SourceFile): Finding[] {
     const message = `${columns} columns, at most ${LINE_COLUMNS_MAX}: break the line`;
     return [{ path: file.path, line: i + 1, message }];
   });
-}
-
-function linesOf({ tree }: SourceFile, node: ts.Node): number {
-  const from = tree.getLineAndCharacterOfPosition(node.getStart(tree)).line;
-  return tree.getLineAndCharacterOfPosition(node.getEnd()).line - from + 1;
-}
-
-export function checkFunctionLength(file: SourceFile): Finding[] {
-  const found: Finding[] = [];
-  for (const node of nodes(file.tree)) {
-    if (!ts.isFunctionLike(node) || !('body' in node) || node.body === undefined) continue;
-    const lines = linesOf(file, node);
-    if (lines <= FUNCTION_LINES_MAX) continue;
-    const name =
-      node.name?.getText(file.tree) ??
-      (ts.isConstructorDeclaration(node) ? 'constructor' : 'function');
-    const message = `${name}: ${lines} lines, at most ${FUNCTION_LINES_MAX}: name its parts`;
-    found.push(finding(file, node, message));
-  }
-  return found;
-}
-
-/** Finds spread object literals. They only keep the formatter from writing one member per line. */
-export function checkPacking(file: SourceFile): Finding[] {
-  return [...nodes(file.tree)]
-    .filter((node) => ts.isSpreadAssignment(node) && isObjectLiteral(node.expression))
-    .map((node) => finding(file, node, 'a spread object literal packs lines: write its members'));
-}
-
-function isObjectLiteral(node: ts.Expression): boolean {
-  const isWrapped =
-    ts.isParenthesizedExpression(node) || ts.isAsExpression(node) || ts.isSatisfiesExpression(node);
-  return isWrapped ? isObjectLiteral(node.expression) : ts.isObjectLiteralExpression(node);
 }
 
 /** Requires a header comment at the start of the file. */

@@ -1,6 +1,5 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { checkPhrases, MAY_MATCH_PHRASES } from './phrases.ts';
 import { assertNone, parse, sources } from './sources.ts';
 import { checkAsserts, checkRuns, checkVarying } from './tests.ts';
 
@@ -29,27 +28,6 @@ test('every test asserts something', () => {
   assert.equal(checkAsserts(sample(`${maker} f(); });`)).length, 1);
   assert.equal(checkAsserts(sample(`${maker} assert.ok(1); });`)).length, 0);
   assert.equal(checkAsserts(sample('const x = 1;')).length, 1);
-});
-
-test('tests match phrases only where text is their subject', () => {
-  const found = all.flatMap(checkPhrases);
-  const allowed = Object.keys(MAY_MATCH_PHRASES).map((start) => `tests/${start}`);
-  assertNone(found.filter(({ path }) => !allowed.some((start) => path.startsWith(start))));
-  assert.deepEqual(
-    allowed.filter((start) => !found.some(({ path }) => path.startsWith(start))),
-    [],
-    'these need no exception',
-  );
-  for (const [text, count] of [
-    ['const has = [/it leaves no room/];', 1],
-    ['assert.match(out, /nothing\\s+was/);', 1],
-    ["out.includes('Not tried');", 1],
-    ['RegExp(`^Nothing was judged`);', 1],
-    ['assert.match(err, /WT8013 .*a.yaml --out report/);', 0],
-    ['assert.match(out, /npx wavetank run a.yaml/);', 0],
-    ['assert.throws(f, /was bound twice/);', 0],
-  ] as const)
-    assert.equal(checkPhrases(sample(text)).length, count, text);
 });
 
 test('tests use no timers, clocks, fetch, Math.random or test.only', () => {

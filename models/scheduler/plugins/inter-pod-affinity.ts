@@ -6,6 +6,7 @@
  *
  * Sources: kubernetes/pkg/scheduler/framework/plugins/interpodaffinity/{filtering,scoring}.go.
  */
+import { sumBy } from '../../../engine/core/index.ts';
 import {
   type Affinity,
   type Labels,
@@ -128,16 +129,16 @@ export class PodAffinityState {
   }
 
   get existingMatched(): number {
-    return sumOf(this.#existingAnti, (counter) => counter.matched);
+    return sumBy(this.#existingAnti, (counter) => counter.matched);
   }
 
   get ownMatched(): number {
-    const required = sumOf(this.#required, ({ counter }) => counter.matched);
-    return required + sumOf(this.#anti, (counter) => counter.matched);
+    const required = sumBy(this.#required, ({ counter }) => counter.matched);
+    return required + sumBy(this.#anti, (counter) => counter.matched);
   }
 
   get scoreMatched(): number {
-    return sumOf(this.#score, (counter) => counter.matched);
+    return sumBy(this.#score, (counter) => counter.matched);
   }
 
   filter(row: number): number {
@@ -273,7 +274,7 @@ export class PodAffinityState {
       weightOf: (group) => {
         const matching = terms.filter(({ term }) => this.#matchesGroup(term, group));
         if (needsAll) return matching.length === terms.length ? 1 : 0;
-        return sumOf(matching, ({ weight }) => weight);
+        return sumBy(matching, ({ weight }) => weight);
       },
     });
     return counter;
@@ -311,10 +312,4 @@ function once(term: PodAffinityTerm): WeightedTerm {
 
 function keysOf(terms: readonly PodAffinityTerm[]): string[] {
   return [...new Set(terms.map((term) => term.topologyKey))];
-}
-
-function sumOf<T>(items: readonly T[], amount: (item: T) => number): number {
-  let sum = 0;
-  for (const item of items) sum += amount(item);
-  return sum;
 }

@@ -1,5 +1,6 @@
 /** Ranks the causes of each control-plane component's CPU and memory use. */
 
+import { sumBy } from '../../../engine/core/index.ts';
 import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
 
@@ -18,8 +19,8 @@ export interface ComponentCauses {
   readonly memory: RankedCauses;
 }
 
-function totalOf(causes: readonly { readonly amount: number }[]): number {
-  return causes.reduce((sum, { amount }) => sum + amount, 0);
+export function totalOf(causes: readonly { readonly amount: number }[]): number {
+  return sumBy(causes, ({ amount }) => amount);
 }
 
 function ranked(

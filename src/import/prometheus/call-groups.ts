@@ -2,13 +2,13 @@
  * Finds the requests that the simulated components do not make, and groups them so that one load
  * can send each group.
  */
-import { compareText, groupsBy } from '../../../engine/core/index.ts';
+import { compareText, groupsBy, sumBy } from '../../../engine/core/index.ts';
 import { textOf } from '../text/json.ts';
 import { type Call, type ComponentLoad, callOf, REQUESTS, type Servers } from './calls.ts';
 import type { Draft } from './draft.ts';
 import { resourceKey } from './resources.ts';
 import type { ScrapedLabels } from './series.ts';
-import { setsOf, sumOf } from './sets.ts';
+import { setsOf } from './sets.ts';
 
 /** A smaller remainder is within the noise of a short run. Leases are renewed by timers. */
 const LEFT_SHARE_MIN = { leases: 0.05, other: 0.15 };
@@ -38,7 +38,7 @@ interface Observed {
   readonly rate: number;
 }
 
-const rateOf = (some: readonly Observed[]): number => sumOf(some, ({ rate }) => rate);
+const rateOf = (some: readonly Observed[]): number => sumBy(some, ({ rate }) => rate);
 
 export const isWorthALoad = ({ verb, rate }: Pick<ObservedCallGroup, 'verb' | 'rate'>): boolean =>
   verb !== '' && rate > (/^(list|openapi|scrape)/.test(verb) ? HEAVY_RATE_MIN : RATE_MIN);

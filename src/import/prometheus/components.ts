@@ -1,9 +1,9 @@
 /** Tells the control plane's processes apart by their metrics, and reads their CPU and memory. */
+import { sumBy } from '../../../engine/core/index.ts';
 import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
 import { cycleTopBytes } from './heap.ts';
 import type { Questions } from './questions.ts';
 import { instanceOf, type ScrapedLabels } from './series.ts';
-import { sumOf } from './sets.ts';
 
 export const CPU = 'process_cpu_seconds_total';
 export const MEMORY = 'process_resident_memory_bytes';
@@ -71,7 +71,7 @@ export function observedUse(ask: Questions, simulated: readonly Use[] = []): Use
     const share = (figure: 'cores' | 'residentBytes'): number => {
       const weight = (name: string): number =>
         simulated.find((use) => use.component === name)?.[figure] || 1;
-      return weight(component) / sumOf(together, weight);
+      return weight(component) / sumBy(together, weight);
     };
     return {
       component,

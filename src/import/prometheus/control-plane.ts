@@ -1,4 +1,5 @@
 /** Adds the control plane's version, hosts and API server settings, where the dump has none. */
+import { sumBy } from '../../../engine/core/index.ts';
 import { IN_FLIGHT_DEFAULTS } from '../../../spec/limits/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
 import type { Diagnostics } from '../text/diagnostics.ts';
@@ -9,7 +10,6 @@ import type { Draft } from './draft.ts';
 import { SCRAPE_LINES } from './names.ts';
 import type { Questions } from './questions.ts';
 import { instanceOf, levelOf, type ScrapedLabels } from './series.ts';
-import { sumOf } from './sets.ts';
 
 export const REPLICAS_MAX = 9;
 const GIB = 1024 * 1024 * 1024;
@@ -40,7 +40,7 @@ export function addControlPlane(draft: Draft, ask: Questions, notes: Diagnostics
       ? `Assumed: ${cores} cores per host. Set yours.`
       : 'go_sched_gomaxprocs_threads.',
   );
-  const usedGiB = sumOf(observedUse(ask), ({ residentBytes }) => residentBytes) / GIB;
+  const usedGiB = sumBy(observedUse(ask), ({ residentBytes }) => residentBytes) / GIB;
   const memory = `${Math.max(cores * ASSUMED_GIB_PER_CORE, Math.ceil(1.5 * usedGiB))}GiB`;
   draft.putIfAbsent(
     `${path}.memory`,
@@ -82,7 +82,7 @@ function addServerSettings(
   if (off.length > 0)
     draft.put(`${path}.extraArgs.feature-gates`, off.map((gate) => `${gate}=false`).join());
   const levels = ask.series('apiserver_flowcontrol_nominal_limit_seats', ofServer);
-  const seats = sumOf(levels, levelOf);
+  const seats = sumBy(levels, levelOf);
   // Each priority level rounds its share up.
   if (seats === 0 || Math.abs(seats - DEFAULT_SEATS) <= levels.length) return;
   draft.put(`${path}.extraArgs.max-requests-inflight`, `${Math.round((2 * seats) / 3)}`);

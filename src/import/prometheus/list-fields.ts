@@ -1,4 +1,5 @@
 /** Infers what an imported LIST returns, where it reads it, and in which encoding. */
+import { sumBy } from '../../../engine/core/index.ts';
 import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
 import { numberOf } from '../text/json.ts';
 import { significant } from '../text/units.ts';
@@ -9,7 +10,7 @@ import { objectCounts, peakCount } from './objects.ts';
 import type { Match } from './questions.ts';
 import { resourceKey } from './resources.ts';
 import type { ScrapedLabels } from './series.ts';
-import { copiesOf, setsOf, sumOf } from './sets.ts';
+import { copiesOf, setsOf } from './sets.ts';
 import { knownBytes, typicalBytes } from './stored-bytes.ts';
 
 const SIZES = 'apiserver_response_sizes';
@@ -31,8 +32,8 @@ function listedKindSize({ ask }: Servers, isListed: Match): number {
   const objects = (listed: ScrapedLabels): number =>
     Math.max(1, peakCount(ask, resourceKey(listed)));
   return (
-    sumOf(lists, (one) => ask.increase(one) * objects(one.labels)) /
-    sumOf(lists, (one) => ask.increase(one))
+    sumBy(lists, (one) => ask.increase(one) * objects(one.labels)) /
+    sumBy(lists, (one) => ask.increase(one))
   );
 }
 
@@ -47,7 +48,7 @@ function objectsInScope(
   const [objects, namespaces] =
     only === ''
       ? [counts.get(resource) ?? 0, counts.get('namespaces') ?? 1]
-      : [sumOf(sets, copiesOf), sumOf(sets, (set) => numberOf(set.namespaces, 1))];
+      : [sumBy(sets, copiesOf), sumBy(sets, (set) => numberOf(set.namespaces, 1))];
   return scope === 'cluster' ? objects : objects / namespaces;
 }
 

@@ -1,7 +1,6 @@
 /** Estimates how much slower a cluster's machines are than the model's reference machine. */
-import { exp, log } from '../../../engine/core/index.ts';
+import { exp, log, sumBy } from '../../../engine/core/index.ts';
 import type { Use } from './components.ts';
-import { sumOf } from './sets.ts';
 
 /** Beyond this, a slow machine is not a plausible reason for CPU use. */
 const SLOWER_MAX = 2;
@@ -21,7 +20,7 @@ export function machineFactor(observed: readonly Use[], unfitted: readonly Use[]
   const server = factors[0]?.factor ?? 1;
   const factor =
     others.length > 0
-      ? exp(sumOf(others, (one) => log(one.factor)) / others.length)
+      ? exp(sumBy(others, (one) => log(one.factor)) / others.length)
       : Math.min(server, Math.sqrt(server));
   return Math.min(SLOWER_MAX, Math.max(1 / FASTER_MAX, factor));
 }

@@ -1,5 +1,6 @@
 /** Adds the nodes and objects that the metrics count and the dump, if there is one, lacks. */
 
+import { sumBy } from '../../../engine/core/index.ts';
 import { isCrdName, type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
 import { kubeletFields } from '../../scenario/fields/kubernetes-nodes.ts';
 import { fieldDefault } from '../../scenario/schema/field-numbers.ts';
@@ -13,7 +14,7 @@ import type { Draft } from './draft.ts';
 import type { Match, Questions } from './questions.ts';
 import { resourceKey, resourceOf, UNMODELLED } from './resources.ts';
 import { levelOf, type ScrapedLabels } from './series.ts';
-import { copiesOf, nodesOf, podsOf, setsOf, sumOf } from './sets.ts';
+import { copiesOf, nodesOf, podsOf, setsOf } from './sets.ts';
 
 export const OBJECTS = 'apiserver_storage_objects';
 /** Object counts that were scraped within this many seconds are treated as simultaneous. */
@@ -71,7 +72,7 @@ export function peakCount(ask: Questions, key: string): number {
 /** The mean count of one real resource; NaN if the metrics have none. */
 export function meanCount(ask: Questions, key: string): number {
   const counts = countsOf(ask, key).filter((count) => count >= 0);
-  return sumOf(counts, (count) => count) / counts.length;
+  return sumBy(counts, (count) => count) / counts.length;
 }
 
 function countsOf(ask: Questions, key: string): number[] {
@@ -115,7 +116,7 @@ function meanBytes(ask: Questions, isOwn: Match, count: number | undefined): num
   const estimates = ask
     .series('apiserver_resource_size_estimate_bytes', isOwn)
     .map((one) => [resourceKey(one.labels), Math.max(0, levelOf(one))] as const);
-  const total = sumOf([...new Map(estimates).values()], (bytes) => bytes);
+  const total = sumBy([...new Map(estimates).values()], (bytes) => bytes);
   if (total > 0 && count !== undefined)
     return Math.max(OBJECT_BYTES_MIN, Math.round(total / count));
   const isGet = (labels: ScrapedLabels): boolean =>
@@ -184,7 +185,7 @@ export function addObjects(
       const all = Math.round(counts.get(resource) ?? 0);
       const read = dumped.find(({ kind }) => kind === resourceInfo(resource).kind)?.read ?? 0;
       const drafted =
-        resource === 'pods' ? podsOf(draft) : sumOf(setsOf(draft, resource), copiesOf);
+        resource === 'pods' ? podsOf(draft) : sumBy(setsOf(draft, resource), copiesOf);
       const left = all - Math.max(read, drafted);
       return left > MISSING_SHARE_MIN * all ? left : 0;
     },
@@ -273,7 +274,7 @@ export function addRolloutHistory(
   dumped: readonly KindCount[],
 ): void {
   const { read = 0, bytes = 0 } = dumped.find(({ kind }) => kind === 'ReplicaSet') ?? {};
-  const current = sumOf(
+  const current = sumBy(
     [...setsOf(draft, 'deployments'), ...setsOf(draft, 'replicasets')],
     copiesOf,
   );
@@ -291,7 +292,7 @@ export function addCrds(draft: Draft, ask: Questions, notes: Diagnostics): void 
   const counted = peakCount(ask, 'customresourcedefinitions');
   const custom = ask.series(OBJECTS, (labels) => resourceOf(labels) === 'customresources');
   const kinds = new Set(custom.map(({ labels }) => resourceKey(labels))).size;
-  const dumped = sumOf(listOf(draft.get('kubernetes.crds')), (set) =>
+  const dumped = sumBy(listOf(draft.get('kubernetes.crds')), (set) =>
     numberOf(at(set, 'count'), 1),
   );
   const count = Math.round(counted || kinds) - dumped;

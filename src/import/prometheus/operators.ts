@@ -4,7 +4,7 @@
  * operator makes itself.
  */
 
-import { groupBy, NS_PER_S } from '../../../engine/core/index.ts';
+import { groupBy, NS_PER_S, sumBy } from '../../../engine/core/index.ts';
 import { guessedPlural, pluralAndGroup } from '../../../spec/objects/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
 import { operatorFields } from '../../scenario/fields/kubernetes-operators.ts';
@@ -27,7 +27,7 @@ import {
 } from './operator-queue.ts';
 import type { Match, Questions } from './questions.ts';
 import { instanceOf } from './series.ts';
-import { copiesOf, setsOf, sumOf } from './sets.ts';
+import { copiesOf, setsOf } from './sets.ts';
 
 const PATH = 'kubernetes.operators';
 const TIME = 'controller_runtime_reconcile_time_seconds';
@@ -177,7 +177,7 @@ export function addOperators(draft: Draft, ask: Questions, notes: Diagnostics): 
       continue;
     }
     const sets = setsOf(draft, 'customresources').filter((set) => set.resource === resource);
-    const objects = sumOf(sets, copiesOf);
+    const objects = sumBy(sets, copiesOf);
     const reconcile = reconcileOf(one, resource, objects, ask);
     noteMissedWork(one.name, one.queue, objects, notes);
     declared.set(name, {

@@ -1,11 +1,11 @@
 /** Turns the observed pod creations into rollouts, Jobs and short-lived Deployments. */
-import { NS_PER_S } from '../../../engine/core/index.ts';
+import { NS_PER_S, sumBy } from '../../../engine/core/index.ts';
 import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
 import { type JsonMap, numberOf } from '../text/json.ts';
 import { significant } from '../text/units.ts';
 import { callRate, type Servers } from './calls.ts';
 import type { Draft } from './draft.ts';
-import { amountOf, copiesOf, nodesOf, replicasOf, setsOf, sumOf } from './sets.ts';
+import { amountOf, copiesOf, nodesOf, replicasOf, setsOf } from './sets.ts';
 
 /** Minimum pod churn per second. A run is too short to show a lower rate. */
 const RATE_MIN = 0.01;
@@ -28,7 +28,7 @@ export function addPodLoad(draft: Draft, servers: Servers): void {
   const cronRate = (set: JsonMap): number =>
     (copiesOf(set) * NS_PER_S) / amountOf('duration', set.every, 60 * NS_PER_S);
   const pods =
-    created('pods') - sumOf(cronJobs, (set) => cronRate(set) * numberOf(set.completions, 1));
+    created('pods') - sumBy(cronJobs, (set) => cronRate(set) * numberOf(set.completions, 1));
   if (pods < RATE_MIN) {
     draft.putIfAbsent(
       'kubernetes.load',
@@ -38,8 +38,8 @@ export function addPodLoad(draft: Draft, servers: Servers): void {
     return;
   }
   const sets = restartable(draft);
-  const size = sumOf(sets, replicasOf) / sumOf(sets, copiesOf) || 1;
-  const jobs = Math.max(0, created('jobs') - sumOf(cronJobs, cronRate));
+  const size = sumBy(sets, replicasOf) / sumBy(sets, copiesOf) || 1;
+  const jobs = Math.max(0, created('jobs') - sumBy(cronJobs, cronRate));
   const deployments = created('deployments');
   // The metrics do not name a pod's owner. A new ReplicaSet without a new Deployment is a rollout.
   const rollouts = Math.max(0, created('replicasets') - deployments);
@@ -68,7 +68,7 @@ function rolloutsAt(rate: number): YamlValue {
 /** Adds assumed rollouts to a cluster that was imported without metrics. */
 export function assumePodLoad(draft: Draft, hasOperators: boolean): void {
   const rate =
-    nodesOf(draft) === 0 ? 0 : sumOf(restartable(draft), replicasOf) / ASSUMED_LIFETIME_S;
+    nodesOf(draft) === 0 ? 0 : sumBy(restartable(draft), replicasOf) / ASSUMED_LIFETIME_S;
   const load = rate < RATE_MIN ? [] : [rolloutsAt(rate)];
   const rollouts = load.length === 0 ? 'no rollouts' : 'each pod is replaced every 2 h';
   const other = hasOperators || draft.get('kubernetes.agents') ? 'other calls of ' : '';

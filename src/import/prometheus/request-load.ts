@@ -1,5 +1,6 @@
 /** Turns the requests that the simulated components do not make into explicit load. */
 
+import { sumBy } from '../../../engine/core/index.ts';
 import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
 import type { Diagnostics } from '../text/diagnostics.ts';
@@ -12,7 +13,7 @@ import { listFields } from './list-fields.ts';
 import { userChooser } from './load-users.ts';
 import { objectCounts } from './objects.ts';
 import { resourceKey } from './resources.ts';
-import { nodesOf, setsOf, sumOf } from './sets.ts';
+import { nodesOf, setsOf } from './sets.ts';
 import { knownBytes } from './stored-bytes.ts';
 
 const PATH = 'kubernetes.load';
@@ -120,7 +121,7 @@ function omittedText(
   const all = scale * (ask.rate(REQUESTS, ({ verb }) => !/WATCH|CONNECT/.test(verb)) ?? 0);
   const shares = new Map<string, number>();
   for (const { key, rate } of omitted) shares.set(key, (shares.get(key) ?? 0) + rate / all);
-  const total = sumOf(omitted, ({ rate }) => rate / all);
+  const total = sumBy(omitted, ({ rate }) => rate / all);
   if (total < OMITTED_SHARE_MIN) return [];
   const text = (share: number): string => `${Number((100 * share).toPrecision(2))} %`;
   if (total >= OMITTED_GAP_SHARE_MIN) {

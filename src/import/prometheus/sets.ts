@@ -1,14 +1,12 @@
 /** Counts the nodes and objects that a draft already has. */
+import { sumBy } from '../../../engine/core/index.ts';
 import { resourceInfos, resourcesWith } from '../../../spec/objects/index.ts';
 import { parseUnit } from '../../../spec/units/index.ts';
 import { at, type JsonMap, listOf, mapOf, numberOf, textOf } from '../text/json.ts';
 import type { Draft } from './draft.ts';
 
-export const sumOf = <T>(items: readonly T[], value: (item: T) => number): number =>
-  items.reduce((sum, item) => sum + value(item), 0);
-
 export function nodesOf(draft: Draft): number {
-  return sumOf(listOf(draft.get('kubernetes.nodeGroups')), (group) =>
+  return sumBy(listOf(draft.get('kubernetes.nodeGroups')), (group) =>
     numberOf(at(group, 'count'), 0),
   );
 }
@@ -31,8 +29,8 @@ export function replicatedSets(draft: Draft): JsonMap[] {
 }
 
 export function podsOf(draft: Draft): number {
-  const daemons = sumOf(setsOf(draft, 'daemonsets'), copiesOf) * nodesOf(draft);
-  return daemons + sumOf(replicatedSets(draft), replicasOf);
+  const daemons = sumBy(setsOf(draft, 'daemonsets'), copiesOf) * nodesOf(draft);
+  return daemons + sumBy(replicatedSets(draft), replicasOf);
 }
 
 /** A field with a unit, as ns or bytes. */

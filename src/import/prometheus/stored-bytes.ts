@@ -1,10 +1,11 @@
 /** Finds the mean stored size of a resource's objects, in a draft or in the metrics. */
+import { sumBy } from '../../../engine/core/index.ts';
 import { resourceInfos } from '../../../spec/objects/index.ts';
 import { at } from '../text/json.ts';
 import type { Draft } from './draft.ts';
 import { observedBytes } from './objects.ts';
 import type { Questions } from './questions.ts';
-import { amountOf, copiesOf, replicasOf, replicatedSets, setsOf, sumOf } from './sets.ts';
+import { amountOf, copiesOf, replicasOf, replicatedSets, setsOf } from './sets.ts';
 
 export function typicalBytes(resource: string): number {
   return resourceInfos.find(({ name }) => name === resource)?.typicalBytes ?? 1;
@@ -28,7 +29,7 @@ export function knownBytes(
           .map((set) => ({ count: copiesOf(set), size: set.size }))
   ).filter(({ size }) => size !== undefined);
   const drafted =
-    sumOf(sized, ({ count, size }) => count * amountOf('bytes', size, typicalBytes(resource))) /
-    sumOf(sized, ({ count }) => count);
+    sumBy(sized, ({ count, size }) => count * amountOf('bytes', size, typicalBytes(resource))) /
+    sumBy(sized, ({ count }) => count);
   return drafted || observedBytes(ask, resource);
 }

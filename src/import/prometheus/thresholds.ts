@@ -1,8 +1,8 @@
 /** Adds SIG Scalability's limits. */
+import { sumBy } from '../../../engine/core/index.ts';
 import { ALL_WORK_DONE } from '../../scenario/thresholds/slos.ts';
 import { at, listOf, textOf } from '../text/json.ts';
 import type { Draft } from './draft.ts';
-import { sumOf } from './sets.ts';
 
 const LATENCY = 'apiserver_request_sli_duration_seconds';
 const WRITES = 'POST|PUT|PATCH|APPLY|DELETE';
@@ -14,7 +14,7 @@ const START_UP = {
 const POD_RATE_MIN = 0.1;
 
 function judgedPodRate(draft: Draft): number {
-  const rate = sumOf(listOf(draft.get('kubernetes.load')), (load) =>
+  const rate = sumBy(listOf(draft.get('kubernetes.load')), (load) =>
     Number.parseFloat(textOf(at(load, 'rollouts', 'pods') ?? at(load, 'churn', 'pods'), '0')),
   );
   return rate >= POD_RATE_MIN ? rate : 0;

@@ -3,6 +3,7 @@
  * events cost CPU time, so they are found per resource. The others cost the same memory on any
  * resource, so one load stands for all of them.
  */
+import { sumBy } from '../../../engine/core/index.ts';
 import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
 import { textOf } from '../text/json.ts';
 import type { ComponentLoad, Servers } from './calls.ts';
@@ -11,7 +12,7 @@ import type { Draft } from './draft.ts';
 import type { Match, ResourceQuestions } from './questions.ts';
 import { resourceKey, resourceOf, withResource } from './resources.ts';
 import { levelOf, type ScrapedLabels } from './series.ts';
-import { nodesOf, setsOf, sumOf } from './sets.ts';
+import { nodesOf, setsOf } from './sets.ts';
 
 const CUSTOM = 'customresources';
 const OPEN = 'apiserver_longrunning_requests';
@@ -41,7 +42,7 @@ const OPERATORS_MAX = { builtIn: 25, custom: 12 };
 /** Open watches of the scraped API servers. A replica that was replaced counts once. */
 export function observedWatches(ask: ResourceQuestions, match: Match = () => true): number {
   const series = ask.series(OPEN, (labels) => labels.verb === 'WATCH' && match(labels));
-  return (sumOf(series, levelOf) * ask.concurrent(OPEN)) / Math.max(1, ask.instances(OPEN).length);
+  return (sumBy(series, levelOf) * ask.concurrent(OPEN)) / Math.max(1, ask.instances(OPEN).length);
 }
 
 interface Watched {
@@ -126,7 +127,7 @@ export function addWatches(draft: Draft, servers: Servers, own: ComponentLoad): 
   const loads: YamlValue[] = [];
   const asProtobuf: string[] = [];
   const asOperators: string[] = [];
-  let left = sumOf(all, ({ watches }) => watches) - own.watches;
+  let left = sumBy(all, ({ watches }) => watches) - own.watches;
   const add = (name: string, fields: object, total: number, ofNodes: number): void => {
     const perNode = Number((ofNodes / nodes).toPrecision(3));
     loads.push({ name, watches: { ...fields, count: Math.round(total - ofNodes), perNode } });
@@ -136,15 +137,15 @@ export function addWatches(draft: Draft, servers: Servers, own: ComponentLoad): 
   kinds.delete('');
   for (const { resource, target, real } of groupsOf(all, [...own.receivedEvents.keys()], kinds)) {
     const received = own.receivedEvents.get(resource)!;
-    const writes = sumOf(real, (one) => one.writesPerSecond);
+    const writes = sumBy(real, (one) => one.writesPerSecond);
     if (received === 0 || writes === 0) continue;
     const mean = (of: (one: Watched) => number): number =>
-      sumOf(real, (one) => of(one) * one.writesPerSecond) / writes;
+      sumBy(real, (one) => of(one) * one.writesPerSecond) / writes;
     const isCustom = resource === CUSTOM;
     // The simulated garbage collector has a watch for each kind, and one for all others.
     const ownWatches = isCustom
       ? kinds.size + 1
-      : sumOf(real, (one) => one.watches - one.fixed - one.ofAgents);
+      : sumBy(real, (one) => one.watches - one.fixed - one.ofAgents);
     const sent = (own.sentEvents.get(resource) ?? 0) - ownWatches / BOOKMARK_S;
     const simulated = (Math.max(0, sent) * servers.replicas) / received;
     const extra = mean(({ receivers }) => receivers) - simulated;
@@ -158,7 +159,7 @@ export function addWatches(draft: Draft, servers: Servers, own: ComponentLoad): 
     if (extra - ofNodes >= nodes * (1 - UNCOVERED_SHARE_MAX)) asOperators.push(target);
   }
   if (left >= 1) {
-    const ofNodes = Math.max(0, left - sumOf(all, ({ fixed }) => fixed));
+    const ofNodes = Math.max(0, left - sumBy(all, ({ fixed }) => fixed));
     add('idle-watches', { resource: 'configmaps', idle: true }, left, ofNodes);
   }
   const assumed = [

@@ -1,4 +1,5 @@
 /** Draws stacked horizontal bars: one bar per item, one colour per part. */
+import { sumAll } from '../../../engine/core/index.ts';
 import { type FormatUnit, formatValue } from '../format.ts';
 import { legend, MARKS, shorten } from './marks.ts';
 import { el, fragment, type Markup } from './markup.ts';
@@ -35,7 +36,7 @@ export function barChart(chart: BarChart): Picture {
   const longest = chart.bars.reduce((a, b) => Math.max(a, b.name.length), 4);
   const left = Math.min(NAME_MAX, longest) * CHARACTER_WIDTH + 12;
   const right = WIDTH - VALUE_WIDTH;
-  const totals = chart.bars.map((bar) => sum(bar.values));
+  const totals = chart.bars.map((bar) => sumAll(bar.values));
   const isInMinutes = chart.unit === 's' && Math.max(...totals) >= MINUTES_FROM_S;
   const scale = linearScale([...totals, chart.to ?? 0], isInMinutes ? 60 : 1);
   const xOf = (value: number): number => left + scale.shareOf(value) * (right - left);
@@ -68,10 +69,6 @@ export function barChart(chart: BarChart): Picture {
     },
     plot: [],
   };
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((a, b) => a + b, 0);
 }
 
 function axis(

@@ -1,5 +1,6 @@
 /** Mistakes that leave a scenario runnable but make its result useless. `validate` reports them. */
 
+import { sumAll } from '../../../engine/core/index.ts';
 import {
   HEALTH_KINDS,
   HEALTH_METRIC,
@@ -117,11 +118,9 @@ function misfit(message: string, hint: string): Implausibility {
   };
 }
 
-const sum = (values: readonly number[]): number => values.reduce((total, n) => total + n, 0);
-
 function tooFewSlots({ nodeGroups, objects }: Cluster, nodes: number): Implausibility[] {
-  const slots = sum(nodeGroups.map((g) => (g.count + g.joining) * g.kubelet.maxPods));
-  const pods = sum(objects.map(podsAtStart));
+  const slots = sumAll(nodeGroups.map((g) => (g.count + g.joining) * g.kubelet.maxPods));
+  const pods = sumAll(objects.map(podsAtStart));
   if (pods <= slots) return [];
   const perNode = Math.round(slots / nodes);
   const message = `${pods} pods do not fit: ${nodes} nodes × ${perNode} pods (maxPods) = ${slots}`;
@@ -145,8 +144,8 @@ function tooFewResources({ nodeGroups, objects }: Cluster, nodes: number): Impla
         `the largest node has ${text(largest)} allocatable; lower the request, or use larger nodes`,
       );
     }
-    const wanted = sum(sets.map((set) => podsAtStart(set) * request(set)));
-    const there = sum(nodeGroups.map((g) => (g.count + g.joining) * g.allocatable[key]));
+    const wanted = sumAll(sets.map((set) => podsAtStart(set) * request(set)));
+    const there = sumAll(nodeGroups.map((g) => (g.count + g.joining) * g.allocatable[key]));
     if (wanted <= there) return [];
     return misfit(
       `pods request ${text(wanted)} of ${name}, but ${nodes} nodes have ${text(there)} allocatable`,

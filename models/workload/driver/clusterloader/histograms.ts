@@ -1,5 +1,5 @@
 /** Reads a histogram of the run as Prometheus would: by buckets, since a measurement's start. */
-import { NS_PER_S, type Process } from '../../../../engine/core/index.ts';
+import { NS_PER_S, type Process, sumAll } from '../../../../engine/core/index.ts';
 import type { Labels, Tally } from '../../../../engine/metrics/index.ts';
 import type { Tool } from '../tool.ts';
 import { quantileOfValues } from './framework.ts';
@@ -17,15 +17,13 @@ export interface HistogramSeries {
   quantileNs(quantile: number): number;
 }
 
-const sum = (counts: Float64Array): number => counts.reduce((total, one) => total + one, 0);
-
 /** `histogram_quantile`, which interpolates within a bucket. */
 function bucketQuantileNs(
   bounds: readonly number[],
   counts: Float64Array,
   quantile: number,
 ): number {
-  let rank = quantile * sum(counts);
+  let rank = quantile * sumAll(counts);
   for (const [i, upper] of bounds.entries()) {
     const lower = bounds[i - 1] ?? 0;
     if (rank <= counts[i]) return NS_PER_S * (lower + ((upper - lower) * rank) / counts[i]);
@@ -74,12 +72,12 @@ export class HistogramReader {
         isWindowed && last > WINDOW
           ? totals.slice(WINDOW).map((_, i) => increase(i, i + WINDOW))
           : [whole];
-      const windows = all.filter((counts) => sum(counts) > 0);
+      const windows = all.filter((counts) => sumAll(counts) > 0);
       const series: HistogramSeries = {
         labels,
-        count: sum(whole),
+        count: sumAll(whole),
         countAbove: (seconds) =>
-          sum(whole.filter((_, i) => (bucketBounds[i] ?? Infinity) > seconds)),
+          sumAll(whole.filter((_, i) => (bucketBounds[i] ?? Infinity) > seconds)),
         quantileNs: (quantile) =>
           quantileOfValues(
             windows.map((counts) => bucketQuantileNs(bucketBounds, counts, quantile)),

@@ -1,4 +1,5 @@
 /** Finds what one step waited for: its own requests, its own controllers and its own pods. */
+import { average } from '../../../../engine/core/index.ts';
 import { type Segment, WORK_DEADLINE_NS } from '../../../../engine/metrics/index.ts';
 import type { LoadScenario } from '../../../../spec/scenario/index.ts';
 import type { PodReport } from '../../../run/result.ts';
@@ -16,8 +17,8 @@ import { dividing, type WaitTracer } from './wait-tracer.ts';
 
 const SLOW_NS = WORK_DEADLINE_NS / 2;
 
-function meanOf(values: readonly number[]): number {
-  return values.reduce((sum, one) => sum + one, 0) / values.length || 0;
+function meanOrZero(values: readonly number[]): number {
+  return average(values) || 0;
 }
 
 /** The time that a step takes by design: its pace, and the run time of its Jobs. */
@@ -46,8 +47,8 @@ function startEvidence(
   );
   const tookNs = (pod: PodReport, i: number): number =>
     (pod.stagesNs.at(-1) ?? runs[i].simulatedNs) - beganNsOf(pod);
-  const podNs = meanOf(last.flatMap((pods, i) => pods.map((pod) => tookNs(pod, i))));
-  const stepNs = meanOf(
+  const podNs = meanOrZero(last.flatMap((pods, i) => pods.map((pod) => tookNs(pod, i))));
+  const stepNs = meanOrZero(
     spans.map(({ fromNs, toNs }, i) => Math.max(0, Math.min(toNs, runs[i].simulatedNs) - fromNs)),
   );
   const among = new Set(last.flat());

@@ -1,8 +1,10 @@
 /** Finds the loops that keep an API server overloaded after the trigger has ended. */
+
 import { groupsBy } from '../../../../engine/core/index.ts';
 import type { EventRow, RunHealth } from '../../../../engine/metrics/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
 import type { CauseDemand, RunResult } from '../../../run/result.ts';
+import { totalOf } from '../component-causes.ts';
 import { counterRate, counterSeries, informersAt, type Phases } from './trends.ts';
 import type { Loop } from './types.ts';
 
@@ -24,13 +26,9 @@ export interface Aftermath {
 
 type Amount = Pick<CauseDemand, 'detail' | 'amount'>;
 
-function sumOf(all: readonly Amount[]): number {
-  return all.reduce((sum, { amount }) => sum + amount, 0);
-}
-
 function largest(all: readonly Amount[]): string[] {
   const sums = groupsBy(all, ({ detail }) => detail)
-    .map((group) => ({ detail: group[0].detail, amount: sumOf(group) }))
+    .map((group) => ({ detail: group[0].detail, amount: totalOf(group) }))
     .sort((a, b) => b.amount - a.amount);
   return sums
     .filter(({ amount }) => amount > SHARE_MIN * sums[0].amount)
@@ -101,7 +99,7 @@ function relistLoops({ scenario, ill, phases }: Aftermath, usual: 'timeout' | 'r
     detail: `agent/${signal.subject}`,
     amount: informersAt(signal, phases.last.toNs).retrying,
   }));
-  const informers = sumOf(retrying);
+  const informers = totalOf(retrying);
   const clients = largest(retrying);
   // A rejection is cheap. The lists that time out are the wasted work.
   const after = ill.some(({ subject }) => hasTimeout(scenario, subject)) ? 'timeout' : usual;
@@ -113,7 +111,7 @@ function redialLoops(aftermath: Aftermath): Loop[] {
   const series = counterSeries(run, 'wavetank_apiserver_tls_handshakes_total');
   const handshakes = counterRate(run, series, { ...phases.last, fromNs: phases.middle.fromNs });
   const cpu = serverCpu(run);
-  const cpuShare = sumOf(cpu.filter(({ cause }) => cause === 'handshakes')) / sumOf(cpu);
+  const cpuShare = totalOf(cpu.filter(({ cause }) => cause === 'handshakes')) / totalOf(cpu);
   if (handshakes < 1 || cpuShare < SHARE_MIN) return [];
   // The waiting calls of a load that has stopped go on dialing.
   return [
@@ -144,12 +142,12 @@ export function clientLoops(aftermath: Aftermath): Loop[] {
     detail: series.labels.client,
     amount: counterRate(run, [series], phases.last),
   }));
-  const after = 2 * rejected > requests && rejected > sumOf(retries) ? 'rejection' : 'timeout';
+  const after = 2 * rejected > requests && rejected > totalOf(retries) ? 'rejection' : 'timeout';
   const relists = requests > 0 ? relistLoops(aftermath, after) : [];
-  const repeated = sumOf(retries) + (relists.length > 0 ? 0 : rejected);
+  const repeated = totalOf(retries) + (relists.length > 0 ? 0 : rejected);
   const loops = [...redialLoops(aftermath), ...relists];
   if (requests <= AMPLIFICATION_MIN * requestsBefore || repeated <= SHARE_MIN * requests)
     return loops;
-  const clients = sumOf(retries) > 0 ? largest(retries) : busiestClients(aftermath);
+  const clients = totalOf(retries) > 0 ? largest(retries) : busiestClients(aftermath);
   return [...loops, { kind: 'retries', clients, after, requests, requestsBefore }];
 }

@@ -3,6 +3,7 @@
  * that is kept for a week looks like one that began to grow a week ago. The age of the cluster or
  * of the CRD decides between the two, and the confidence says how well.
  */
+import { average } from '../../../../engine/core/index.ts';
 import { DAY_S, dailyText, type GrowthTrend, HOUR_S, spanText, WEEK_S } from './trend.ts';
 
 /** Fewer objects show no trend. */
@@ -28,9 +29,6 @@ interface Steady {
   /** Whether the newest part is a burst, which could also be the start of a faster growth. */
   readonly endsInBurst: boolean;
 }
-
-const meanOf = (values: readonly number[]): number =>
-  values.reduce((a, b) => a + b, 0) / values.length;
 
 /** The longest time up to now in which objects were created all along. `ages` ascend. */
 function steadyOf(ages: readonly number[]): Steady | null {
@@ -67,7 +65,7 @@ export function ageTrend(
   const steady = steadyOf(ages);
   if (steady === null) return null;
   const { seconds, rates, endsInBurst } = steady;
-  const [newer, older] = [rates.slice(0, PARTS / 2), rates.slice(PARTS / 2)].map(meanOf);
+  const [newer, older] = [rates.slice(0, PARTS / 2), rates.slice(PARTS / 2)].map(average);
   const perSecond = (newer + older) / 2;
   const seen = `creation times of ${spanText(seconds)}`;
   const isCovered = seconds >= DAY_S && seconds >= COVERED_SHARE_MIN * kindSeconds;

@@ -1,5 +1,6 @@
 /** Counts what a changed object did in the runs, which decides whether it can get a tick. */
 
+import { sumBy } from '../../../../engine/core/index.ts';
 import type { Labels } from '../../../../spec/objects/index.ts';
 import { API_REQUESTS_METRIC } from '../../../analyze/runs/pods.ts';
 import type { FieldPath } from '../../../import/reader/paths.ts';
@@ -30,17 +31,13 @@ const CLIENTS = {
 };
 const OF_API_SERVER = ['kubeAPIServer', 'controlPlane', 'version', 'distribution', 'provider'];
 
-function total<T>(items: readonly T[], count: (item: T) => number): number {
-  return items.reduce((sum, item) => sum + count(item), 0);
-}
-
 function countOf(
   { point }: SimulatedSide,
   metric: string,
   isWanted: (labels: Labels) => boolean,
 ): number {
   const series = point.metrics.filter(({ name, labels }) => name === metric && isWanted(labels));
-  return total(series, ({ estimates }) => estimates.count?.mean ?? 0);
+  return sumBy(series, ({ estimates }) => estimates.count?.mean ?? 0);
 }
 
 export function callsTo(
@@ -53,12 +50,12 @@ export function callsTo(
 
 function startedPods({ set, load }: AppliedWorkload, side: SimulatedSide): number {
   if (kindOf(set) === 'Pod') return stepSeconds(load, side) === undefined ? 0 : podsOf(set, 0);
-  return total(outcomesOf(set, side.runs[0]), ({ started }) => started);
+  return sumBy(outcomesOf(set, side.runs[0]), ({ started }) => started);
 }
 
 /** They count only for a workload that is scaled to zero. */
 function stoppedPods({ set }: AppliedWorkload, side: SimulatedSide): number {
-  return podsOf(set, 1) > 0 ? 0 : total(outcomesOf(set, side.runs[0]), ({ deleted }) => deleted);
+  return podsOf(set, 1) > 0 ? 0 : sumBy(outcomesOf(set, side.runs[0]), ({ deleted }) => deleted);
 }
 
 /** The step of an object with an operator ends when that operator has done its work. */
@@ -73,7 +70,7 @@ function sentBy(
   const own = sides
     .flatMap((side) => [...requestsOf(side)])
     .filter(([key]) => clients.includes(key.split(' ')[0]));
-  return TickEvidence.of('sent', Math.round(total(own, ([, { amount }]) => amount)));
+  return TickEvidence.of('sent', Math.round(sumBy(own, ([, { amount }]) => amount)));
 }
 
 /** The work of the component that has this setting. */
@@ -82,7 +79,7 @@ function settingEvidence(
   sides: readonly SimulatedSide[],
 ): TickEvidence | undefined {
   if (path[0] === 'etcd') {
-    const applied = total(sides, (side) =>
+    const applied = sumBy(sides, (side) =>
       countOf(side, 'etcd_server_proposals_applied_total', () => true),
     );
     return TickEvidence.of('proposals', applied);
@@ -96,7 +93,7 @@ function servedIn(sides: readonly SimulatedSide[]): TickEvidence | undefined {
   const isServed = ({ code }: Labels): boolean => code.startsWith('2');
   return TickEvidence.of(
     'requests',
-    total(sides, (side) => countOf(side, API_REQUESTS_METRIC, isServed)),
+    sumBy(sides, (side) => countOf(side, API_REQUESTS_METRIC, isServed)),
   );
 }
 
@@ -124,23 +121,23 @@ export function evidenceFor(
   const sides = own.map(({ after }) => after);
   if (rules !== undefined) {
     const having = change.action === 'removed' ? own.flatMap(({ before }) => before ?? []) : sides;
-    const calls = total(having, (side) => total(rules, (rule) => callsTo(rule, side)));
+    const calls = sumBy(having, (side) => sumBy(rules, (rule) => callsTo(rule, side)));
     return TickEvidence.of('calls', calls) ?? 'no call matched it';
   }
   const isNewNamespace = change.kind === 'Namespace' && change.action === 'added';
   if (workloads === undefined || isNewNamespace) return evidenceWithoutPods(subject, sides);
   if (workloads.length === 0)
     return 'it acts on no known pod. Add the workloads, or your cluster with --over';
-  const allowed = total(sides, ({ runs }) =>
-    total(decisionsOf(set, runs[0]), (one) => one.allowed),
+  const allowed = sumBy(sides, ({ runs }) =>
+    sumBy(decisionsOf(set, runs[0]), (one) => one.allowed),
   );
   if (change.kind === 'ResourceQuota')
     return TickEvidence.of('pods-charged', allowed) ?? 'no pod was charged to it';
   if (change.kind === 'PodDisruptionBudget')
     return TickEvidence.of('evictions', allowed) ?? 'no eviction went through it';
   const pods = (count: typeof startedPods): number =>
-    total(own, ({ trial, after }) =>
-      total(trial.exercise.workloads, (one) =>
+    sumBy(own, ({ trial, after }) =>
+      sumBy(trial.exercise.workloads, (one) =>
         workloads.includes(one.key) ? count(one, after) : 0,
       ),
     );

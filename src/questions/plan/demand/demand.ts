@@ -9,6 +9,7 @@ import {
 } from '../../../../spec/scenario/index.ts';
 import { clusterSize } from '../../../analyze/cluster/cluster-size.ts';
 import { partsAhead, sizeAt } from '../../../analyze/cluster/store-contents.ts';
+import { totalOf } from '../../../analyze/runs/component-causes.ts';
 import type { Judged } from '../../../assess/judge.ts';
 import type { CauseDemand, ReplicaDemand } from '../../../run/result.ts';
 import { relistMemoryOf } from '../limits/relist-memory.ts';
@@ -54,10 +55,6 @@ const CLIENT_CAUSES: Readonly<Record<'cpu' | 'memory', readonly string[]>> = {
 };
 /** A cause with more than this share on one server comes from one connection. */
 const ONE_CLIENT_SHARE = 0.9;
-
-export function totalOf(causes: readonly { readonly amount: number }[]): number {
-  return causes.reduce((sum, { amount }) => sum + amount, 0);
-}
 
 export function byComponent<T>(
   of: (component: ControlPlaneComponent) => T,

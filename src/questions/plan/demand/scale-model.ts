@@ -14,9 +14,10 @@ import { logEntriesMax } from '../../../../models/etcd/index.ts';
 import { nodesToFind } from '../../../../models/scheduler/index.ts';
 import type { ControlPlaneComponent, Scenario } from '../../../../spec/scenario/index.ts';
 import { fsyncsPerSecond } from '../../../analyze/figures/disk-use.ts';
+import { totalOf } from '../../../analyze/runs/component-causes.ts';
 import type { ConstantValues } from '../../../analyze/statistics/constant-samples.ts';
 import { diskOf } from '../limits/disk.ts';
-import { byComponent, type ClusterDemand, type DemandCause, totalOf } from './demand.ts';
+import { byComponent, type ClusterDemand, type DemandCause } from './demand.ts';
 import { scaledWakeUps } from './wake-ups.ts';
 
 export interface ScaleModel {

@@ -11,11 +11,12 @@ import {
   type Tier,
   tiersOf,
 } from '../../../analyze/cluster/providers/managed.ts';
+import { totalOf } from '../../../analyze/runs/component-causes.ts';
 import { podsPerSecondOf } from '../../../assess/implied-slos.ts';
 import { UserError } from '../../../host/user-error.ts';
 import { hasProduction } from '../../../scenario/kubernetes/added-nodes.ts';
 import { countOf, countsBy, largestTypeBytes } from '../demand/counts.ts';
-import { type ClusterDemand, totalOf } from '../demand/demand.ts';
+import type { ClusterDemand } from '../demand/demand.ts';
 import { clusterOf } from '../lookups.ts';
 import { type Fit, fitOf, holds, isExceeded, limitOf, type PlanLimit } from './limits.ts';
 import { MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';

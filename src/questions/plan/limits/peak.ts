@@ -22,10 +22,14 @@ import {
   type Scenario,
 } from '../../../../spec/scenario/index.ts';
 import { DETECTION_SECONDS, RECOVERY_SECONDS_MAX } from '../../../analyze/drills/drills.ts';
-import type { ComponentCauses, RankedCauses } from '../../../analyze/runs/component-causes.ts';
+import {
+  type ComponentCauses,
+  type RankedCauses,
+  totalOf,
+} from '../../../analyze/runs/component-causes.ts';
 import { extraBytesAt } from '../../../scenario/kubernetes/calibration.ts';
 import { countOf } from '../demand/counts.ts';
-import { type ClusterDemand, type DemandCause, totalOf } from '../demand/demand.ts';
+import type { ClusterDemand, DemandCause } from '../demand/demand.ts';
 import { type ComponentForecast, forecastAt } from '../demand/forecast.ts';
 import { extraCoresLeft, GIB, leastFactors, MODEL_ERROR, marginOf, OS_GIB } from './margin.ts';
 import { relistBytes } from './relist-memory.ts';

@@ -1,4 +1,5 @@
 /** Charts the control plane's CPU and memory by cause, with one colour per component. */
+import { sumAll } from '../../../../engine/core/index.ts';
 import type { ComponentCauses } from '../../../analyze/runs/component-causes.ts';
 import { barChart } from '../../../output/html/bar-chart.ts';
 import type { Picture } from '../../../output/html/picture.ts';
@@ -10,8 +11,6 @@ const RESOURCES = [
   { resource: 'memory', title: 'Memory by cause', label: 'peak GiB', per: GIB },
 ] as const;
 
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
-
 export function causeBars(components: readonly ComponentCauses[] = []): Picture[] {
   if (components.length === 0) return [];
   return RESOURCES.map(({ resource, title, label, per }) => {
@@ -19,11 +18,11 @@ export function causeBars(components: readonly ComponentCauses[] = []): Picture[
     const causes = components.map((one) => one[resource].causes.filter(({ amount }) => amount > 0));
     const valuesOf = (names: readonly string[]): number[] =>
       causes.map((all) =>
-        sum(all.map(({ name, amount }) => (names.includes(name) ? amount / per : 0))),
+        sumAll(all.map(({ name, amount }) => (names.includes(name) ? amount / per : 0))),
       );
     const ranked = [...new Set(causes.flat().map(({ name }) => name))]
       .map((name) => ({ name, values: valuesOf([name]) }))
-      .sort((a, b) => sum(b.values) - sum(a.values));
+      .sort((a, b) => sumAll(b.values) - sumAll(a.values));
     const rest = ranked.splice(SHOWN).map(({ name }) => name);
     return barChart({
       id: `${resource}-by-cause`,
