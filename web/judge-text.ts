@@ -3,7 +3,7 @@
 import type { Study } from '../src/assess/study.ts';
 import { profilesByName } from '../src/import/profiles/named.ts';
 import { parseScenario, renderProblem } from '../src/index.ts';
-import { type RunCase, runCase } from '../src/study/run-case.ts';
+import { type RunCase, runCase } from '../src/questions/cases/ask.ts';
 
 export function judgeText(text: string, study: Study): Promise<RunCase> {
   const parse = (overrides: readonly string[]) =>

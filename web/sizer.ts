@@ -2,6 +2,7 @@
 
 import type { Scenario } from '../spec/scenario/index.ts';
 import { nodeCount } from '../src/analyze/cluster/node-count.ts';
+import { STUDY_DEFAULTS } from '../src/assess/defaults.ts';
 import type { ReadScenario, Study } from '../src/assess/study.ts';
 import { profilesByName } from '../src/import/profiles/named.ts';
 import { readScenario } from '../src/questions/library.ts';
@@ -16,7 +17,6 @@ import { initTemplate } from '../src/scenario/help/template.ts';
 import { parseScenario } from '../src/scenario/parse-scenario.ts';
 import type { FileReader } from '../src/scenario/reader/distribution.ts';
 import { renderProblem } from '../src/scenario/syntax/problem.ts';
-import { STUDY_DEFAULTS } from '../src/study/defaults.ts';
 import type { PageSizing, SizingInputs } from './messages.ts';
 import { type OwnScenario, type PageCluster, podSettings, sizeCommand } from './sizing-state.ts';
 

@@ -3,11 +3,11 @@
 import type { RunListener, SweepExecutor } from '../executor/executor.ts';
 import { expectedWork } from '../executor/expected-work.ts';
 import { NO_STORE, type RunStore, StoredExecutor } from '../executor/stored.ts';
+import type { FirstRuns } from '../questions/cases/first-runs.ts';
 import { fractionDone, type RunProgress } from '../run/create-run.ts';
 import type { RunFailure } from '../run/failure.ts';
 import type { RunPlan } from '../run/plan.ts';
 import type { RunResult } from '../run/result.ts';
-import type { FirstRuns } from './first-runs.ts';
 import type { Io } from './io.ts';
 import { formatDuration, ProgressDisplay } from './progress.ts';
 

@@ -2,6 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { valueOfUnit } from '../../spec/units/index.ts';
+import type { StoppingRule } from '../questions/cases/seeds.ts';
 import {
   EXPORT_KINDS,
   type Export,
@@ -10,7 +11,6 @@ import {
   exportOf,
 } from '../store/exports/export-kinds.ts';
 import type { CommandOutcome, OutputFormat } from './reply.ts';
-import type { StoppingRule } from './workbench/stopping-rule.ts';
 
 const REDIS = /^rediss?:\/\/./;
 const SEED_LENGTH_MAX = 200;

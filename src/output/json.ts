@@ -1,7 +1,7 @@
 /** Renders the JSON documents of the commands. Programs rely on their kinds and keys. */
 import type { Summary } from '../analyze/notes/notes.ts';
-import type { Advice } from './advice.ts';
-import type { ComparisonFindings } from './compare/comparison-details.ts';
+import type { Advice } from '../questions/cases/advise/answer.ts';
+import type { ComparisonFindings } from '../questions/cases/compare/details.ts';
 
 /** NaN and infinities become null. */
 export function jsonText(data: unknown): string {

@@ -11,8 +11,8 @@ import {
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { figuresOf } from '../../src/questions/cases/sensitivity.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { figuresOf } from '../../src/study/sensitivity.ts';
 import { assertShape, between } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { withThreshold } from './scenarios.ts';

@@ -6,8 +6,8 @@ import { suite } from 'uvu';
 import type { FigureName } from '../../src/analyze/runs/metric-row.ts';
 import { comparePaired } from '../../src/analyze/statistics/paired.ts';
 import { metricChanges } from '../../src/analyze/verdicts/metric-changes.ts';
-import { comparisonAnswer } from '../../src/output/compare/comparison-answer.ts';
 import { detailsText } from '../../src/output/render/terminal.ts';
+import { comparisonAnswer } from '../../src/questions/cases/compare/answer.ts';
 
 const test = suite('output: comparison');
 

@@ -7,12 +7,12 @@ import { compareMetrics, pairBySeed } from '../../src/analyze/verdicts/compare.t
 import { pendingPods } from '../../src/analyze/verdicts/headroom-changes.ts';
 import { judgeSides } from '../../src/analyze/verdicts/judge-sides.ts';
 import { lacksPods } from '../../src/analyze/verdicts/point-verdict.ts';
+import { changeLimits } from '../../src/assess/change-limits.ts';
 import { mayMissSlos } from '../../src/assess/conditions/kubernetes-slos.ts';
 import { assessedOf, judgeOnce } from '../../src/assess/judge.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { headline } from '../../src/output/diagnosis/headline.ts';
 import { readScenario } from '../../src/questions/library.ts';
-import { changeLimits } from '../../src/study/change-limits.ts';
 import { HEAD } from './support.ts';
 
 const test = suite('verdicts: no false doubt');

@@ -7,13 +7,17 @@ import { stepSelector } from '../../src/analyze/verdicts/step-changes.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { compareScenarios } from '../../src/index.ts';
-import { adviceAnswer, remedyAnswer } from '../../src/output/advice.ts';
 import { noColors } from '../../src/output/colors.ts';
 import { screenText } from '../../src/output/render/terminal.ts';
+import { adviceAnswer, remedyAnswer } from '../../src/questions/cases/advise/answer.ts';
+import {
+  explainFirstRun,
+  remedyHarms,
+  remedyTrialOf,
+} from '../../src/questions/cases/advise/ask.ts';
+import { adviseOn } from '../../src/questions/cases/advise/ranking.ts';
 import { readScenario } from '../../src/questions/library.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { adviseOn } from '../../src/study/advise.ts';
-import { explainFirstRun, remedyHarms, remedyTrialOf } from '../../src/study/remedy.ts';
 import { verdictText } from '../cli/answer-text.ts';
 import { call, replyOf, temporaryFolder } from '../cli/support.ts';
 import { comparisonOf, failuresOf } from '../cli/typed-answers.ts';

@@ -1,14 +1,20 @@
 /** `wavetank advise`: tries common changes to a scenario and ranks them by effect. */
 
 import type { Command } from 'commander';
-import { adviceAnswer, remedyAnswer } from '../../output/advice.ts';
+import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { adviceJson } from '../../output/json.ts';
+import { measureAdded } from '../../questions/cases/added-figures.ts';
+import { adviceAnswer, remedyAnswer } from '../../questions/cases/advise/answer.ts';
+import {
+  advisedCase,
+  explainFirstRun,
+  remedyHarms,
+  remedyTrialOf,
+} from '../../questions/cases/advise/ask.ts';
+import { adviseOn, candidatesOf } from '../../questions/cases/advise/ranking.ts';
 import { knownConstants } from '../../run/constants.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
-import { adviseOn, candidatesOf } from '../../study/advise.ts';
-import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import { advisedCase, explainFirstRun, remedyHarms, remedyTrialOf } from '../../study/remedy.ts';
 import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
 import type { CommandLine } from '../command-line.ts';
 import type { CommandIo } from '../io.ts';
@@ -25,7 +31,6 @@ import {
   withExecutor,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { measureAdded } from '../workbench/added-figures.ts';
 import { loadCluster, onlyScenario, studyIn } from '../workbench/study.ts';
 
 export interface AdviseCommandOptions extends TakesBenchmarks {

@@ -1,6 +1,7 @@
 /** `wavetank capacity`: the limit of a parameter, its interval and its bottleneck. */
 
 import { type Command, Option } from 'commander';
+import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import type { Study } from '../../assess/study.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { csvText } from '../../output/csv-files.ts';
@@ -22,7 +23,6 @@ import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { writeAnswerFiles } from '../../store/answer-files.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
 import type { ResultSet } from '../../store/result-set.ts';
-import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
 import { withExtras } from '../extra-outputs.ts';

@@ -6,6 +6,7 @@ import { withHorizon } from '../../assess/asked-case.ts';
 import { isDirectory } from '../../host/directory.ts';
 import { jsonText } from '../../output/json.ts';
 import { observedCsv } from '../../output/tables/observed.ts';
+import { casesOf } from '../../questions/cases/simulate.ts';
 import { clusterAnswer } from '../../questions/compare-cluster/answer.ts';
 import { compareWithCluster } from '../../questions/compare-cluster/ask.ts';
 import type { ClusterComparisonVerdict } from '../../questions/compare-cluster/result.ts';
@@ -29,7 +30,6 @@ import type { CommandOutcome } from '../reply.ts';
 import { withRunner } from '../runner.ts';
 import { sourceIo } from '../source-io.ts';
 import { withSource } from '../source-options.ts';
-import { casesOf } from '../workbench/deciding-cases.ts';
 
 export interface CompareClusterOptions extends SourceOptions {
   readonly set: readonly string[];

@@ -10,21 +10,19 @@ import { exitStatusOf } from '../../analyze/verdicts/thresholds.ts';
 import { ShownSettings } from '../../benchmarks/redaction/shown-settings.ts';
 import { UserError } from '../../host/user-error.ts';
 import { clusterText } from '../../output/cluster-lines.ts';
-import { comparedVerdicts, comparisonAnswer } from '../../output/compare/comparison-answer.ts';
-import {
-  type ComparisonFindings,
-  comparisonFiles,
-} from '../../output/compare/comparison-details.ts';
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { comparisonJson } from '../../output/json.ts';
 import { PointRows } from '../../output/tables/points.ts';
+import { comparedVerdicts, comparisonAnswer } from '../../questions/cases/compare/answer.ts';
+import { compareSettings } from '../../questions/cases/compare/ask.ts';
+import { type ComparisonFindings, comparisonFiles } from '../../questions/cases/compare/details.ts';
+import { readGates } from '../../questions/cases/compare/gates.ts';
+import type { Compared } from '../../questions/cases/compare/sets.ts';
+import { casesOf } from '../../questions/cases/simulate.ts';
+import { WarmUps } from '../../questions/cases/warm-ups.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
 import { type ResultSet, summarizeSet } from '../../store/result-set.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
-import type { Compared } from '../../study/compare.ts';
-import { compareSettings } from '../../study/compare-settings.ts';
-import { readGates } from '../../study/gates.ts';
-import { WarmUps } from '../../study/warm-ups.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
 import { EXIT } from '../exit-codes.ts';
@@ -48,7 +46,6 @@ import {
   withPlaces,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { casesOf } from '../workbench/deciding-cases.ts';
 import { allOf, readSetting } from '../workbench/settings.ts';
 import { studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 

@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import { Interrupted } from '../../host/interrupted.ts';
+import { withDecidingCases, withEnoughTime } from '../../questions/cases/simulate.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { mergeRuns, originText, readShards, storedKeys } from '../../store/merge-shards.ts';
 import { claimResults } from '../../store/result-directory.ts';
@@ -24,7 +25,6 @@ import {
 import { ProgressDisplay } from '../progress.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { withRunner } from '../runner.ts';
-import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
 import { loadSweep, shardCommand, sweepCommandLine } from '../workbench/sweep-plan.ts';
 import { finishSweep } from '../workbench/sweep-results.ts';
 import { checkFileNames } from './run.ts';

@@ -4,16 +4,17 @@ import { type Command, Option } from 'commander';
 import { ROLL_STRATEGIES, type RollStrategy } from '../../analyze/drills/drills.ts';
 import { exitStatusOf } from '../../analyze/verdicts/thresholds.ts';
 import type { AskedCase } from '../../assess/asked-case.ts';
+import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { caseText } from '../../output/drills/case-text.ts';
 import { canaryChart } from '../../output/html/canary-chart.ts';
 import { answerPage } from '../../output/html/document.ts';
+import { measureAdded } from '../../questions/cases/added-figures.ts';
 import { type ReviewFindings, reviewAnswer, reviewJson } from '../../questions/review/answer.ts';
 import { type Reviewed, review } from '../../questions/review/ask.ts';
 import { drillVerdict } from '../../questions/review/drill-blocks.ts';
 import type { ReviewedDrill } from '../../questions/review/result.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
-import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
 import type { CommandLine } from '../command-line.ts';
@@ -32,7 +33,6 @@ import {
   withExecutor,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { measureAdded } from '../workbench/added-figures.ts';
 import { loadCluster, onlyScenario, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
 export interface ReviewCommandOptions extends WorkbenchOptions, TakesBenchmarks {

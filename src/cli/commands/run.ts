@@ -12,6 +12,11 @@ import { runsCsv, tables } from '../../output/csv-files.ts';
 import { renderJson } from '../../output/json.ts';
 import { type RunAnswerOptions, type RunRemarks, runAnswer } from '../../output/run-answer.ts';
 import type { OutputInput } from '../../output/tables/shared.ts';
+import { asksForAvailability, runAvailability } from '../../questions/cases/availability/ask.ts';
+import { withReruns } from '../../questions/cases/explain.ts';
+import { FirstRuns } from '../../questions/cases/first-runs.ts';
+import { type UntilOptions, untilDecided, withAutoDecided } from '../../questions/cases/seeds.ts';
+import { withDecidingCases, withEnoughTime } from '../../questions/cases/simulate.ts';
 import type { QueueName } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
@@ -25,14 +30,12 @@ import {
 } from '../../store/result-files.ts';
 import { DirectoryStore } from '../../store/run-store.ts';
 import { storeAnswer } from '../../store/stored-answer.ts';
-import { asksForAvailability, runAvailability } from '../availability.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
 import { conclusionOf } from '../conclusion.ts';
 import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import { withExtras } from '../extra-outputs.ts';
-import { FirstRuns } from '../first-runs.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { type Loaded, loadScenario, plansOf } from '../load.ts';
 import {
@@ -52,10 +55,7 @@ import {
   withUntil,
 } from '../options.ts';
 import type { CommandOutcome, OutputFormat, Reply } from '../reply.ts';
-import { withReruns } from '../reruns.ts';
 import { type Runner, withRunner } from '../runner.ts';
-import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
-import { type UntilOptions, untilDecided, withAutoDecided } from '../workbench/stopping-rule.ts';
 
 /** After a run of this wall time, writing the results takes seconds, so a message is printed. */
 const LONG_RUN_MS = 10_000;

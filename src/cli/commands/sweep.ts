@@ -5,6 +5,10 @@ import { ShownSettings } from '../../benchmarks/redaction/shown-settings.ts';
 import { storedText } from '../../benchmarks/redaction/stored-text.ts';
 import { killable } from '../../host/signals.ts';
 import { span } from '../../output/answer.ts';
+import { withReruns } from '../../questions/cases/explain.ts';
+import { FirstRuns } from '../../questions/cases/first-runs.ts';
+import { type UntilOptions, untilDecided, withAutoDecided } from '../../questions/cases/seeds.ts';
+import { withDecidingCases, withEnoughTime } from '../../questions/cases/simulate.ts';
 import { withoutUnreadValues } from '../../scenario/resolve/unread-values.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { claimResults, tellReplaced } from '../../store/result-directory.ts';
@@ -24,7 +28,6 @@ import { printCluster } from '../cluster-banner.ts';
 import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import { withExtras } from '../extra-outputs.ts';
-import { FirstRuns } from '../first-runs.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
 import {
@@ -46,10 +49,7 @@ import {
   withUntil,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { withReruns } from '../reruns.ts';
 import { type Runner, withRunner } from '../runner.ts';
-import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
-import { type UntilOptions, untilDecided, withAutoDecided } from '../workbench/stopping-rule.ts';
 import { loadSweep, type SweepPlan, sweepCommandLine } from '../workbench/sweep-plan.ts';
 import { finishSweep } from '../workbench/sweep-results.ts';
 import { checkFileNames } from './run.ts';

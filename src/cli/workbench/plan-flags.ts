@@ -1,12 +1,12 @@
 /** The flags and exit codes that `size` and `capacity` share. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import type { Study } from '../../assess/study.ts';
 import type { PlannerOptions } from '../../questions/plan/confirm.ts';
 import { isDecline } from '../../questions/plan/demand/declines.ts';
 import { PROVIDERS } from '../../questions/plan/providers/provider.ts';
 import type { NoEstimate } from '../../questions/plan/size/duration.ts';
 import { declineText } from '../../questions/plan/text/declined.ts';
-import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import {

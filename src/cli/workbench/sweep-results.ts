@@ -12,10 +12,18 @@ import { joinedNotes, type Summary, variedIn } from '../../analyze/notes/notes.t
 import { axisNames, exitStatusAt, summarize, withVariedCauses } from '../../analyze/summary.ts';
 import { csvFiles } from '../../output/csv-files.ts';
 import { renderJson } from '../../output/json.ts';
-import { sweepAnswer } from '../../output/sweep-answer.ts';
 import { PointRows } from '../../output/tables/points.ts';
 import { streamedRuns } from '../../output/tables/runs.ts';
 import { sensitivityCsv } from '../../output/tables/sensitivity.ts';
+import { sweepAnswer } from '../../questions/cases/answer.ts';
+import type { Simulated } from '../../questions/cases/explain.ts';
+import {
+  figuresOf,
+  meanFigure,
+  type PointFigures,
+  sensitivityRows,
+} from '../../questions/cases/sensitivity.ts';
+import { WarmUps } from '../../questions/cases/warm-ups.ts';
 import { contentKey } from '../../run/create-run.ts';
 import type { RunPlan } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
@@ -23,17 +31,9 @@ import { asRun } from '../../scenario/derived/open-ended.ts';
 import { replaceResults } from '../../store/result-directory.ts';
 import { type StreamedFile, withManifest } from '../../store/result-files.ts';
 import type { DirectoryStore } from '../../store/run-store.ts';
-import {
-  figuresOf,
-  meanFigure,
-  type PointFigures,
-  sensitivityRows,
-} from '../../study/sensitivity.ts';
-import { WarmUps } from '../../study/warm-ups.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
 import type { Reply } from '../reply.ts';
-import type { Simulated } from '../reruns.ts';
 
 export interface FinishedSweep {
   readonly loaded: Loaded;

@@ -20,7 +20,7 @@ import { lacksLimits } from '../../assess/implied-slos.ts';
 import { judgeOnce } from '../../assess/judge.ts';
 import { fails } from '../../assess/outcome.ts';
 import type { Study } from '../../assess/study.ts';
-import { runCase } from '../../study/run-case.ts';
+import { runCase } from '../cases/ask.ts';
 import { scaleLoad } from '../plan/demand/scale-load.ts';
 import { type DrillChoices, reviewDrills } from './drills.ts';
 import { type ReviewFault, reviewFaults } from './faults.ts';

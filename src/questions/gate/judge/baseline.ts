@@ -18,13 +18,13 @@ import {
   evaluateExpectation,
   exitStatusOf,
 } from '../../../analyze/verdicts/thresholds.ts';
+import { changeLimits } from '../../../assess/change-limits.ts';
 import { leaderCases } from '../../../assess/leader-cases.ts';
 import type { Study } from '../../../assess/study.ts';
 import { stepOutcome } from '../../../output/compare/check-text.ts';
 import { type CheckedChange, checkedChange } from '../../../output/compare/checked-change.ts';
 import { benchmarkOf } from '../../../scenario/derived/benchmark.ts';
 import type { ResultPoint, ResultSet } from '../../../store/result-set.ts';
-import { changeLimits } from '../../../study/change-limits.ts';
 import { objectionsIn } from '../answer/checks.ts';
 import type { Checked, CheckReport } from '../answer/ci.ts';
 import { obstacleOf } from '../answer/gate-answer.ts';

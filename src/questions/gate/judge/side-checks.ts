@@ -3,11 +3,11 @@
 import type { PointSummary } from '../../../analyze/causes/diagnosis.ts';
 import { logfmt } from '../../../analyze/runs/labels.ts';
 import { judgeSides } from '../../../analyze/verdicts/judge-sides.ts';
+import { changeLimits } from '../../../assess/change-limits.ts';
 import { passedIfFarBelow } from '../../../assess/few-samples.ts';
 import type { CheckedChange } from '../../../output/compare/checked-change.ts';
 import { MODEL_REVISION, VERSION } from '../../../run/version.ts';
 import type { ResultPoint } from '../../../store/result-set.ts';
-import { changeLimits } from '../../../study/change-limits.ts';
 import type { Checked } from '../answer/ci.ts';
 import { STANDARD_STEPS } from '../exercises/standard.ts';
 import { checkedDurations, type GateOptions, gatedChanges } from './baseline.ts';

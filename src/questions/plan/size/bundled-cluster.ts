@@ -1,6 +1,7 @@
 /** Builds a bundled cluster: a production profile on the hosts that `size --estimate` gives it. */
 
 import { assert } from '../../../../engine/core/index.ts';
+import { STUDY_DEFAULTS } from '../../../assess/defaults.ts';
 import { localStudy, type ReadScenario } from '../../../assess/study.ts';
 import { UserError } from '../../../host/user-error.ts';
 import { profilesByName } from '../../../import/profiles/named.ts';
@@ -11,7 +12,6 @@ import { type ParseResult, parseScenario } from '../../../scenario/parse-scenari
 import { volumeRates } from '../../../scenario/resolve/disk-limits.ts';
 import { readPlain } from '../../../scenario/syntax/document.ts';
 import { printYaml } from '../../../scenario/syntax/print-yaml.ts';
-import { STUDY_DEFAULTS } from '../../../study/defaults.ts';
 import { layered } from '../../gate/cluster/merge.ts';
 import { isDecline } from '../demand/declines.ts';
 import { estimateSize } from './ask.ts';

@@ -4,8 +4,8 @@ import { decidingCaseOf } from '../../assess/deciding-case.ts';
 import { withTimeForWork } from '../../assess/lasting.ts';
 import { withAutoSeeds } from '../../assess/seeds.ts';
 import type { Study } from '../../assess/study.ts';
+import type { Loaded } from '../../cli/load.ts';
 import { Interrupted } from '../../host/interrupted.ts';
-import type { Loaded } from '../load.ts';
 
 export function casesOf({ points, variant }: Loaded): AskedCase[] {
   return points.map((point, i) => ({

@@ -1,6 +1,6 @@
 /** The table on the screen of `compare`: the asked figures, the harms and the values. */
-import { compareText, groupsBy } from '../../../engine/core/index.ts';
-import type { Check } from '../../analyze/verdicts/judge-sides.ts';
+import { compareText, groupsBy } from '../../../../engine/core/index.ts';
+import type { Check } from '../../../analyze/verdicts/judge-sides.ts';
 import {
   type Block,
   type Cell,
@@ -11,11 +11,11 @@ import {
   span,
   table,
   withoutEmptyColumns,
-} from '../answer.ts';
-import { formatValue } from '../format.ts';
-import type { MetricComparisonRow as Row } from '../tables/comparison.ts';
+} from '../../../output/answer.ts';
+import { checkText } from '../../../output/compare/check-text.ts';
+import { formatValue } from '../../../output/format.ts';
+import type { MetricComparisonRow as Row } from '../../../output/tables/comparison.ts';
 import { askedCells, figuresWithin } from './asked-text.ts';
-import { checkText } from './check-text.ts';
 import { differs, shortName } from './compared-rows.ts';
 import {
   type AskedRow,
@@ -23,7 +23,7 @@ import {
   changeOf,
   intervalText,
   ROWS_MAX,
-} from './comparison-details.ts';
+} from './details.ts';
 
 export type ComparedPlace = Pick<Row, 'against' | 'axes'>;
 

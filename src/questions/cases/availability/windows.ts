@@ -4,15 +4,19 @@
  * memory than the runs in progress.
  */
 
-import { hashSeed } from '../../engine/core/index.ts';
-import type { AvailabilityScenario, FaultScenario, Scenario } from '../../spec/scenario/index.ts';
-import type { ScenarioPoint } from '../analyze/figures/measured.ts';
+import { hashSeed } from '../../../../engine/core/index.ts';
+import type {
+  AvailabilityScenario,
+  FaultScenario,
+  Scenario,
+} from '../../../../spec/scenario/index.ts';
+import type { ScenarioPoint } from '../../../analyze/figures/measured.ts';
 import {
   measurePeriod,
   measureWindow,
   type StudiedPeriod,
   type StudiedWindow,
-} from '../analyze/runs/availability.ts';
+} from '../../../analyze/runs/availability.ts';
 import {
   type AvailabilityWindow,
   faultsOfPeriod,
@@ -22,9 +26,9 @@ import {
   variantsOf,
   windowRun,
   windowsOf,
-} from '../run/availability.ts';
-import type { RunPlan } from '../run/plan.ts';
-import type { RunResult } from '../run/result.ts';
+} from '../../../run/availability.ts';
+import type { RunPlan } from '../../../run/plan.ts';
+import type { RunResult } from '../../../run/result.ts';
 
 class Period {
   readonly point: number;

@@ -1,11 +1,11 @@
 /** The answer of `sweep` and `merge`: that of a run, and which axis affects which metric. */
-import type { Summary } from '../analyze/notes/notes.ts';
-import { type Answer, right, type Section, section, table } from './answer.ts';
-import { pointsSection } from './diagnosis/sweep-table.ts';
-import { figureLabel } from './diagnosis/threshold-label.ts';
-import { NONE } from './format.ts';
-import { type RunAnswerOptions, runAnswer } from './run-answer.ts';
-import type { SensitivityRow } from './tables/sensitivity.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { type Answer, right, type Section, section, table } from '../../output/answer.ts';
+import { pointsSection } from '../../output/diagnosis/sweep-table.ts';
+import { figureLabel } from '../../output/diagnosis/threshold-label.ts';
+import { NONE } from '../../output/format.ts';
+import { type RunAnswerOptions, runAnswer } from '../../output/run-answer.ts';
+import type { SensitivityRow } from '../../output/tables/sensitivity.ts';
 
 function sensitivitySection(all: readonly SensitivityRow[]): Section {
   const interval = (of: SensitivityRow['src']): string =>

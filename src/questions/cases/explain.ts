@@ -1,24 +1,24 @@
 /** Completes the summary of `run` or `sweep` with the causes of a miss. */
 
-import type { PointSummary } from '../analyze/causes/diagnosis.ts';
-import { hasMisses } from '../analyze/causes/effects.ts';
-import type { Summary } from '../analyze/notes/notes.ts';
-import { isExpectedFailure, verdictOf } from '../analyze/verdicts/objections.ts';
-import { isMiss } from '../analyze/verdicts/verdict-order.ts';
-import { budgetOf } from '../assess/budgets.ts';
-import { explainPoints } from '../assess/conditions/compaction.ts';
-import { withIdleAxesTried } from '../assess/no-effect.ts';
-import { announcing, type Study } from '../assess/study.ts';
-import { explain } from '../assess/trial/explain.ts';
-import { leadingPoint } from '../output/diagnosis/headline.ts';
-import { runAnswer } from '../output/run-answer.ts';
-import type { RunResult } from '../run/result.ts';
-import { isOpenEnded } from '../scenario/derived/open-ended.ts';
-import { topLevelValues } from '../scenario/syntax/flow-style.ts';
-import { isHealthThreshold } from '../scenario/thresholds/slos.ts';
-import type { CommandIo } from './io.ts';
-import type { Loaded } from './load.ts';
-import type { TryOptions } from './options.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
+import { hasMisses } from '../../analyze/causes/effects.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { isExpectedFailure, verdictOf } from '../../analyze/verdicts/objections.ts';
+import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
+import { budgetOf } from '../../assess/budgets.ts';
+import { explainPoints } from '../../assess/conditions/compaction.ts';
+import { withIdleAxesTried } from '../../assess/no-effect.ts';
+import { announcing, type Study } from '../../assess/study.ts';
+import { explain } from '../../assess/trial/explain.ts';
+import type { CommandIo } from '../../cli/io.ts';
+import type { Loaded } from '../../cli/load.ts';
+import type { TryOptions } from '../../cli/options.ts';
+import { leadingPoint } from '../../output/diagnosis/headline.ts';
+import { runAnswer } from '../../output/run-answer.ts';
+import type { RunResult } from '../../run/result.ts';
+import { isOpenEnded } from '../../scenario/derived/open-ended.ts';
+import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 
 /** Ill health is intended if an experiment passes, or if a threshold on health does. */
 function isIntended(point: PointSummary, { experiment }: Loaded): boolean {

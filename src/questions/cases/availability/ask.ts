@@ -3,25 +3,25 @@
 import {
   type AvailabilityEstimate,
   estimateAvailability,
-} from '../analyze/figures/availability-estimates.ts';
-import type { StudiedPeriod } from '../analyze/runs/availability.ts';
-import { summarize } from '../analyze/summary.ts';
-import { evaluateAvailabilityThreshold } from '../analyze/verdicts/availability-thresholds.ts';
-import { type ExitStatus, exitStatusOf } from '../analyze/verdicts/thresholds.ts';
-import { availabilityAnswer, availabilityCsv } from '../output/availability.ts';
-import type { AvailabilityReport } from '../output/tables/availability.ts';
-import type { RunPlan } from '../run/plan.ts';
-import type { RunResult } from '../run/result.ts';
-import { MODEL_REVISION, VERSION } from '../run/version.ts';
-import { replaceResults } from '../store/result-directory.ts';
-import { chosenFiles, withManifest } from '../store/result-files.ts';
-import { AvailabilityStudy } from '../study/availability.ts';
-import { conclusionOf } from './conclusion.ts';
-import { EXIT } from './exit-codes.ts';
-import type { Io } from './io.ts';
-import type { Loaded } from './load.ts';
-import type { Reply } from './reply.ts';
-import type { Runner } from './runner.ts';
+} from '../../../analyze/figures/availability-estimates.ts';
+import type { StudiedPeriod } from '../../../analyze/runs/availability.ts';
+import { summarize } from '../../../analyze/summary.ts';
+import { evaluateAvailabilityThreshold } from '../../../analyze/verdicts/availability-thresholds.ts';
+import { type ExitStatus, exitStatusOf } from '../../../analyze/verdicts/thresholds.ts';
+import { conclusionOf } from '../../../cli/conclusion.ts';
+import { EXIT } from '../../../cli/exit-codes.ts';
+import type { Io } from '../../../cli/io.ts';
+import type { Loaded } from '../../../cli/load.ts';
+import type { Reply } from '../../../cli/reply.ts';
+import type { Runner } from '../../../cli/runner.ts';
+import type { AvailabilityReport } from '../../../output/tables/availability.ts';
+import type { RunPlan } from '../../../run/plan.ts';
+import type { RunResult } from '../../../run/result.ts';
+import { MODEL_REVISION, VERSION } from '../../../run/version.ts';
+import { replaceResults } from '../../../store/result-directory.ts';
+import { chosenFiles, withManifest } from '../../../store/result-files.ts';
+import { availabilityAnswer, availabilityCsv } from './answer.ts';
+import { AvailabilityStudy } from './windows.ts';
 
 export interface AvailabilityJob {
   readonly loaded: Loaded;

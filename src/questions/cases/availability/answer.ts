@@ -1,7 +1,7 @@
 /** The files and the answer of an availability study. */
-import { NS_PER_S } from '../../engine/core/index.ts';
-import { exitStatusOf } from '../analyze/verdicts/thresholds.ts';
-import { worstFirst } from '../analyze/verdicts/verdict-order.ts';
+import { NS_PER_S } from '../../../../engine/core/index.ts';
+import { exitStatusOf } from '../../../analyze/verdicts/thresholds.ts';
+import { worstFirst } from '../../../analyze/verdicts/verdict-order.ts';
 import {
   type Answer,
   type Details,
@@ -13,11 +13,11 @@ import {
   section,
   span,
   table,
-} from './answer.ts';
-import { type CsvFile, csvFile } from './csv-files.ts';
-import { verdictTone } from './diagnosis/check-rows.ts';
-import { headline, missClause } from './diagnosis/headline.ts';
-import { counted, formatSeconds, formatValue, NONE } from './format.ts';
+} from '../../../output/answer.ts';
+import { type CsvFile, csvFile } from '../../../output/csv-files.ts';
+import { verdictTone } from '../../../output/diagnosis/check-rows.ts';
+import { headline, missClause } from '../../../output/diagnosis/headline.ts';
+import { counted, formatSeconds, formatValue, NONE } from '../../../output/format.ts';
 import {
   type AvailabilityReport,
   availabilityEstimateRows,
@@ -26,9 +26,9 @@ import {
   availabilityTable,
   windowRows,
   windowsTable,
-} from './tables/availability.ts';
-import { axesText } from './tables/shared.ts';
-import { thresholdsRows, thresholdsTable } from './tables/thresholds.ts';
+} from '../../../output/tables/availability.ts';
+import { axesText } from '../../../output/tables/shared.ts';
+import { thresholdsRows, thresholdsTable } from '../../../output/tables/thresholds.ts';
 
 const LEGEND = [
   'Time outside these windows counts as up. Downtime is per period.',

@@ -1,17 +1,17 @@
 /** The details of a comparison: gates, changed statistics, and the request stages behind them. */
-import { STEP_METRIC } from '../../../engine/metrics/index.ts';
-import type { SideNotes } from '../../analyze/notes/side-notes.ts';
-import type { Estimate } from '../../analyze/statistics/estimate.ts';
-import type { PairedComparison } from '../../analyze/statistics/paired.ts';
-import type { AskedChange } from '../../analyze/verdicts/asked-changes.ts';
+import { STEP_METRIC } from '../../../../engine/metrics/index.ts';
+import type { SideNotes } from '../../../analyze/notes/side-notes.ts';
+import type { Estimate } from '../../../analyze/statistics/estimate.ts';
+import type { PairedComparison } from '../../../analyze/statistics/paired.ts';
+import type { AskedChange } from '../../../analyze/verdicts/asked-changes.ts';
 import {
   comparedName,
   type GateResult,
   parseSelectorOrNull,
-} from '../../analyze/verdicts/compare.ts';
-import type { Change } from '../../analyze/verdicts/judge-sides.ts';
-import { clientMetrics } from '../../analyze/verdicts/metric-changes.ts';
-import type { StepChange } from '../../analyze/verdicts/step-changes.ts';
+} from '../../../analyze/verdicts/compare.ts';
+import type { Change } from '../../../analyze/verdicts/judge-sides.ts';
+import { clientMetrics } from '../../../analyze/verdicts/metric-changes.ts';
+import type { StepChange } from '../../../analyze/verdicts/step-changes.ts';
 import {
   type Block,
   hiddenRows,
@@ -21,17 +21,17 @@ import {
   section,
   span,
   table,
-} from '../answer.ts';
-import { type CsvFile, csvFile } from '../csv-files.ts';
-import { verdictTone } from '../diagnosis/check-rows.ts';
-import { counted, formatValue } from '../format.ts';
+} from '../../../output/answer.ts';
+import { type CsvFile, csvFile } from '../../../output/csv-files.ts';
+import { verdictTone } from '../../../output/diagnosis/check-rows.ts';
+import { counted, formatValue } from '../../../output/format.ts';
 import {
   type ComparedDiagnosis,
   comparisonTable,
   type MetricComparisonRow,
   type StageComparisonRow,
   stageComparisonTable,
-} from '../tables/comparison.ts';
+} from '../../../output/tables/comparison.ts';
 
 export type StepRow = StepChange & Pick<MetricComparisonRow, 'against' | 'axes'>;
 

@@ -1,16 +1,16 @@
 /** The answer of `compare`: whether the change is better or worse, why, and the values. */
 
-import { compareText } from '../../../engine/core/index.ts';
-import type { Cause } from '../../analyze/causes/cause.ts';
-import { conditionResults } from '../../analyze/causes/conditions.ts';
-import { remediesOf } from '../../analyze/causes/remedy-order.ts';
-import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
-import { POD_STARTUP, POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
-import { comparedName } from '../../analyze/verdicts/compare.ts';
-import { type Check, isCheck } from '../../analyze/verdicts/judge-sides.ts';
-import type { MetricChange } from '../../analyze/verdicts/metric-changes.ts';
-import { exitStatusOf, type Verdict } from '../../analyze/verdicts/thresholds.ts';
-import { isMiss, worstFirst } from '../../analyze/verdicts/verdict-order.ts';
+import { compareText } from '../../../../engine/core/index.ts';
+import type { Cause } from '../../../analyze/causes/cause.ts';
+import { conditionResults } from '../../../analyze/causes/conditions.ts';
+import { remediesOf } from '../../../analyze/causes/remedy-order.ts';
+import { REQUEST_METRIC } from '../../../analyze/runs/outcome.ts';
+import { POD_STARTUP, POD_STARTUP_METRIC } from '../../../analyze/runs/pods.ts';
+import { comparedName } from '../../../analyze/verdicts/compare.ts';
+import { type Check, isCheck } from '../../../analyze/verdicts/judge-sides.ts';
+import type { MetricChange } from '../../../analyze/verdicts/metric-changes.ts';
+import { exitStatusOf, type Verdict } from '../../../analyze/verdicts/thresholds.ts';
+import { isMiss, worstFirst } from '../../../analyze/verdicts/verdict-order.ts';
 import {
   type Answer,
   firstOf,
@@ -25,25 +25,34 @@ import {
   span,
   table,
   withFact,
-} from '../answer.ts';
-import { askedFirst } from '../diagnosis/asked-figures.ts';
-import { remedyText } from '../diagnosis/cause-text.ts';
+} from '../../../output/answer.ts';
+import { harmCause } from '../../../output/compare/change-text.ts';
+import {
+  byImportance,
+  checkText,
+  isSaving,
+  isUseChange,
+} from '../../../output/compare/check-text.ts';
+import { askedFirst } from '../../../output/diagnosis/asked-figures.ts';
+import { remedyText } from '../../../output/diagnosis/cause-text.ts';
 import {
   conditionParagraphs,
   type PlacedCondition,
   withConditionText,
-} from '../diagnosis/condition-text.ts';
-import type { Headline } from '../diagnosis/headline.ts';
-import { idleText } from '../diagnosis/no-effect-text.ts';
-import { caseParagraph, objectionClause } from '../diagnosis/objection-text.ts';
-import { realParagraph } from '../diagnosis/real-range-text.ts';
-import { causeAndSuspect, trialParagraphs, untriedText } from '../diagnosis/trial-text.ts';
-import { counted, formatShare, formatValue } from '../format.ts';
-import { storeExplanation } from '../store-text.ts';
-import type { ComparedDiagnosis, MetricComparisonRow } from '../tables/comparison.ts';
+} from '../../../output/diagnosis/condition-text.ts';
+import type { Headline } from '../../../output/diagnosis/headline.ts';
+import { idleText } from '../../../output/diagnosis/no-effect-text.ts';
+import { caseParagraph, objectionClause } from '../../../output/diagnosis/objection-text.ts';
+import { realParagraph } from '../../../output/diagnosis/real-range-text.ts';
+import {
+  causeAndSuspect,
+  trialParagraphs,
+  untriedText,
+} from '../../../output/diagnosis/trial-text.ts';
+import { counted, formatShare, formatValue } from '../../../output/format.ts';
+import { storeExplanation } from '../../../output/store-text.ts';
+import type { ComparedDiagnosis, MetricComparisonRow } from '../../../output/tables/comparison.ts';
 import { askedClause, hasMoved, movedFigures } from './asked-text.ts';
-import { harmCause } from './change-text.ts';
-import { byImportance, checkText, isSaving, isUseChange } from './check-text.ts';
 import { comparedGroups, differs, isOwnChange, isUse, shortName } from './compared-rows.ts';
 import {
   type AskedRow,
@@ -52,8 +61,8 @@ import {
   type ComparisonOptions,
   comparisonSections,
   unmatchedSelectors,
-} from './comparison-details.ts';
-import { comparisonNotes } from './comparison-notes.ts';
+} from './details.ts';
+import { comparisonNotes } from './notes.ts';
 import { type ComparedPlace, FIGURES_MIN, valuesTable } from './values-table.ts';
 
 type Effect = Exclude<ChangeRow, { kind: 'goal' }> | AskedRow;

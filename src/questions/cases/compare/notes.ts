@@ -1,9 +1,9 @@
 /** The notes of a comparison: its own, then those of its sides. */
-import { decisiveNotes } from '../../analyze/notes/decisive-notes.ts';
-import type { Note } from '../../analyze/notes/note.ts';
-import type { Answer, AnswerNote } from '../answer.ts';
-import { notesInAnswer, SCREEN_NOTES } from '../diagnosis/note-text.ts';
-import type { ComparisonFindings } from './comparison-details.ts';
+import { decisiveNotes } from '../../../analyze/notes/decisive-notes.ts';
+import type { Note } from '../../../analyze/notes/note.ts';
+import type { Answer, AnswerNote } from '../../../output/answer.ts';
+import { notesInAnswer, SCREEN_NOTES } from '../../../output/diagnosis/note-text.ts';
+import type { ComparisonFindings } from './details.ts';
 
 function distinct<T extends Note>(notes: readonly T[]): T[] {
   return [...new Map(notes.map((note) => [`${note.code} ${note.subject}`, note])).values()];

@@ -1,17 +1,17 @@
 /** Explains the first replication of a scenario for `advise`, without a budget of events. */
 
-import type { Scenario } from '../../spec/scenario/index.ts';
-import type { Diagnosis } from '../analyze/causes/diagnosis.ts';
-import type { RemedyTrial } from '../analyze/causes/remedy-order.ts';
-import { type Check, harmsAmong, judgeSides } from '../analyze/verdicts/judge-sides.ts';
-import type { AskedCase } from '../assess/asked-case.ts';
-import { decidingCase } from '../assess/deciding-case.ts';
-import { pointOf } from '../assess/outcome.ts';
-import type { Study } from '../assess/study.ts';
-import { explain } from '../assess/trial/explain.ts';
-import { withSeeds } from '../scenario/derived/seeds.ts';
-import type { ParseResult } from '../scenario/parse-scenario.ts';
-import { changeLimits } from './change-limits.ts';
+import type { Scenario } from '../../../../spec/scenario/index.ts';
+import type { Diagnosis } from '../../../analyze/causes/diagnosis.ts';
+import type { RemedyTrial } from '../../../analyze/causes/remedy-order.ts';
+import { type Check, harmsAmong, judgeSides } from '../../../analyze/verdicts/judge-sides.ts';
+import type { AskedCase } from '../../../assess/asked-case.ts';
+import { changeLimits } from '../../../assess/change-limits.ts';
+import { decidingCase } from '../../../assess/deciding-case.ts';
+import { pointOf } from '../../../assess/outcome.ts';
+import type { Study } from '../../../assess/study.ts';
+import { explain } from '../../../assess/trial/explain.ts';
+import { withSeeds } from '../../../scenario/derived/seeds.ts';
+import type { ParseResult } from '../../../scenario/parse-scenario.ts';
 
 export interface AdvisedCase {
   readonly scenario: Scenario;

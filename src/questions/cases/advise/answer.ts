@@ -1,12 +1,12 @@
 /** The answer of `wavetank advise`: the changes that were tried, ranked for each goal. */
 
-import type { ConstantEntry } from '../../engine/core/index.ts';
-import { bestOf, type Effect, type GoalAdvice } from '../analyze/advice/effects.ts';
-import type { Diagnosis } from '../analyze/causes/diagnosis.ts';
-import { isResolved, type RemedyTrial } from '../analyze/causes/remedy-order.ts';
-import type { DecidingConstant } from '../analyze/statistics/constant-samples.ts';
-import type { Goal } from '../analyze/verdicts/goal-changes.ts';
-import type { Check } from '../analyze/verdicts/judge-sides.ts';
+import type { ConstantEntry } from '../../../../engine/core/index.ts';
+import { bestOf, type Effect, type GoalAdvice } from '../../../analyze/advice/effects.ts';
+import type { Diagnosis } from '../../../analyze/causes/diagnosis.ts';
+import { isResolved, type RemedyTrial } from '../../../analyze/causes/remedy-order.ts';
+import type { DecidingConstant } from '../../../analyze/statistics/constant-samples.ts';
+import type { Goal } from '../../../analyze/verdicts/goal-changes.ts';
+import type { Check } from '../../../analyze/verdicts/judge-sides.ts';
 import {
   type Answer,
   type Block,
@@ -22,11 +22,11 @@ import {
   span,
   table,
   verbatim,
-} from './answer.ts';
-import { byImportance, checkText } from './compare/check-text.ts';
-import { thresholdSubject } from './diagnosis/threshold-label.ts';
-import { remedyName, trialParagraphs } from './diagnosis/trial-text.ts';
-import { counted, formatBytes, formatSeconds, formatValue, NONE } from './format.ts';
+} from '../../../output/answer.ts';
+import { byImportance, checkText } from '../../../output/compare/check-text.ts';
+import { thresholdSubject } from '../../../output/diagnosis/threshold-label.ts';
+import { remedyName, trialParagraphs } from '../../../output/diagnosis/trial-text.ts';
+import { counted, formatBytes, formatSeconds, formatValue, NONE } from '../../../output/format.ts';
 
 export interface Advice {
   readonly name: string;

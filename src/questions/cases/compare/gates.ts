@@ -1,7 +1,7 @@
 /** Parses gates: limits on how much a metric may change between two settings. */
-import { type Gate, parseGate, parseSelectorOrNull } from '../analyze/verdicts/compare.ts';
-import { UserError } from '../host/user-error.ts';
-import { aggregateOf } from '../scenario/syntax/expression.ts';
+import { type Gate, parseGate, parseSelectorOrNull } from '../../../analyze/verdicts/compare.ts';
+import { UserError } from '../../../host/user-error.ts';
+import { aggregateOf } from '../../../scenario/syntax/expression.ts';
 
 export function readGates(texts: readonly string[]): Gate[] {
   return texts.map((text) => {

@@ -1,11 +1,11 @@
 /** Words the figures of the subject that a comparison varies. */
 
-import { groupsBy } from '../../../engine/core/index.ts';
-import type { AskedChange } from '../../analyze/verdicts/asked-changes.ts';
-import { type Cell, span } from '../answer.ts';
-import { askedFirst } from '../diagnosis/asked-figures.ts';
-import { figureText } from '../figures.ts';
-import { percentText } from './comparison-details.ts';
+import { groupsBy } from '../../../../engine/core/index.ts';
+import type { AskedChange } from '../../../analyze/verdicts/asked-changes.ts';
+import { type Cell, span } from '../../../output/answer.ts';
+import { askedFirst } from '../../../output/diagnosis/asked-figures.ts';
+import { figureText } from '../../../output/figures.ts';
+import { percentText } from './details.ts';
 
 export function hasMoved({ trend, isCertain }: AskedChange): boolean {
   return trend !== 'same' && isCertain;

@@ -1,8 +1,8 @@
 /** Reports in one line the points that had not settled when measurement began. */
-import { NS_PER_S } from '../../engine/core/index.ts';
-import type { Scenario } from '../../spec/scenario/index.ts';
-import { unsettledSeries } from '../analyze/runs/warm-up.ts';
-import type { RunResult } from '../run/result.ts';
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { unsettledSeries } from '../../analyze/runs/warm-up.ts';
+import type { RunResult } from '../../run/result.ts';
 
 export class WarmUps {
   #points = 0;

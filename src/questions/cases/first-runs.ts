@@ -1,15 +1,15 @@
 /** The provisional verdict of `run` and `sweep`, from the first run of each point. */
 
-import type { Summary } from '../analyze/notes/notes.ts';
-import { logfmt } from '../analyze/runs/labels.ts';
-import { summarize } from '../analyze/summary.ts';
-import { span } from '../output/answer.ts';
-import { leadingPoint } from '../output/diagnosis/headline.ts';
-import { runAnswer } from '../output/run-answer.ts';
-import type { RunResult } from '../run/result.ts';
-import { MODEL_REVISION, VERSION } from '../run/version.ts';
-import type { CommandIo } from './io.ts';
-import type { Loaded } from './load.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
+import { summarize } from '../../analyze/summary.ts';
+import type { CommandIo } from '../../cli/io.ts';
+import type { Loaded } from '../../cli/load.ts';
+import { span } from '../../output/answer.ts';
+import { leadingPoint } from '../../output/diagnosis/headline.ts';
+import { runAnswer } from '../../output/run-answer.ts';
+import type { RunResult } from '../../run/result.ts';
+import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 
 export class FirstRuns {
   readonly #points: Loaded['points'];

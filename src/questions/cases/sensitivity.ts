@@ -1,16 +1,16 @@
 /** Builds the sensitivity table from the points of a sweep. */
 
-import type { Scenario } from '../../spec/scenario/index.ts';
-import type { Axes } from '../analyze/figures/measured.ts';
-import { readExpectation } from '../analyze/runs/expectation.ts';
-import { figureValues } from '../analyze/runs/figure-values.ts';
-import { REQUEST_METRIC } from '../analyze/runs/outcome.ts';
-import { POD_STARTUP_METRIC } from '../analyze/runs/pods.ts';
-import { type Sensitivity, sensitivities } from '../analyze/statistics/sensitivity.ts';
-import type { SensitivityRow } from '../output/tables/sensitivity.ts';
-import type { RunResult } from '../run/result.ts';
-import { parseUnitValue } from '../scenario/syntax/range.ts';
-import { isHealthThreshold } from '../scenario/thresholds/slos.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { Axes } from '../../analyze/figures/measured.ts';
+import { readExpectation } from '../../analyze/runs/expectation.ts';
+import { figureValues } from '../../analyze/runs/figure-values.ts';
+import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
+import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
+import { type Sensitivity, sensitivities } from '../../analyze/statistics/sensitivity.ts';
+import type { SensitivityRow } from '../../output/tables/sensitivity.ts';
+import type { RunResult } from '../../run/result.ts';
+import { parseUnitValue } from '../../scenario/syntax/range.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 
 /** A statistic of a metric: `SELECTOR p99`. */
 export interface SensitivityFigure {

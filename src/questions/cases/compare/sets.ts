@@ -1,13 +1,17 @@
 /** Compares two result sets by point and seed, including the effect of the model constants. */
 
-import { WORK_METRIC } from '../../engine/metrics/index.ts';
-import { diagnoseChange } from '../analyze/causes/change-diagnosis.ts';
-import { failoverSubjects, feltSubjects, variedSubjects } from '../analyze/cluster/subjects.ts';
-import { type SideNotes, sideNotesOf } from '../analyze/notes/side-notes.ts';
-import { timeoutNotes } from '../analyze/notes/stall-notes.ts';
-import { logfmt } from '../analyze/runs/labels.ts';
-import { LOST_SHARE_MAX } from '../analyze/runs/work.ts';
-import { summarize } from '../analyze/summary.ts';
+import { WORK_METRIC } from '../../../../engine/metrics/index.ts';
+import { diagnoseChange } from '../../../analyze/causes/change-diagnosis.ts';
+import {
+  failoverSubjects,
+  feltSubjects,
+  variedSubjects,
+} from '../../../analyze/cluster/subjects.ts';
+import { type SideNotes, sideNotesOf } from '../../../analyze/notes/side-notes.ts';
+import { timeoutNotes } from '../../../analyze/notes/stall-notes.ts';
+import { logfmt } from '../../../analyze/runs/labels.ts';
+import { LOST_SHARE_MAX } from '../../../analyze/runs/work.ts';
+import { summarize } from '../../../analyze/summary.ts';
 import {
   compareMetrics,
   compareStages,
@@ -17,25 +21,25 @@ import {
   type MetricComparison,
   pairBySeed,
   type RunPair,
-} from '../analyze/verdicts/compare.ts';
-import { type Change, isNewLoss, judgeSides } from '../analyze/verdicts/judge-sides.ts';
-import { decidingObjection } from '../analyze/verdicts/objections.ts';
-import type { WorkChange } from '../analyze/verdicts/work-changes.ts';
-import { constantSamples, decidingConstant, runUnderConstants } from '../assess/constants.ts';
-import { leaderCases } from '../assess/leader-cases.ts';
-import { noEffectOf } from '../assess/no-effect.ts';
-import type { Study } from '../assess/study.ts';
-import { UserError } from '../host/user-error.ts';
-import type { AskedRow, ChangeRow, StepRow } from '../output/compare/comparison-details.ts';
+} from '../../../analyze/verdicts/compare.ts';
+import { type Change, isNewLoss, judgeSides } from '../../../analyze/verdicts/judge-sides.ts';
+import { decidingObjection } from '../../../analyze/verdicts/objections.ts';
+import type { WorkChange } from '../../../analyze/verdicts/work-changes.ts';
+import { changeLimits } from '../../../assess/change-limits.ts';
+import { constantSamples, decidingConstant, runUnderConstants } from '../../../assess/constants.ts';
+import { leaderCases } from '../../../assess/leader-cases.ts';
+import { noEffectOf } from '../../../assess/no-effect.ts';
+import type { Study } from '../../../assess/study.ts';
+import { UserError } from '../../../host/user-error.ts';
 import type {
   ComparedDiagnosis,
   MetricComparisonRow,
   StageComparisonRow,
-} from '../output/tables/comparison.ts';
-import type { RunResult } from '../run/result.ts';
-import { clockWarnings } from '../run/warnings/clock-warning.ts';
-import { type ResultPoint, type ResultSet, withTried } from '../store/result-set.ts';
-import { changeLimits } from './change-limits.ts';
+} from '../../../output/tables/comparison.ts';
+import type { RunResult } from '../../../run/result.ts';
+import { clockWarnings } from '../../../run/warnings/clock-warning.ts';
+import { type ResultPoint, type ResultSet, withTried } from '../../../store/result-set.ts';
+import type { AskedRow, ChangeRow, StepRow } from './details.ts';
 
 export interface Compared {
   readonly metrics: MetricComparisonRow[];

@@ -1,6 +1,6 @@
 /** Runs `wavetank advise`: compares each change with the unchanged scenario. */
 
-import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Scenario } from '../../../../spec/scenario/index.ts';
 import {
   agrees,
   bestOf,
@@ -10,19 +10,22 @@ import {
   goalsOf,
   rankEffects,
   relativeChange,
-} from '../analyze/advice/effects.ts';
-import { standardWhatIfs, type WhatIf } from '../analyze/advice/what-ifs.ts';
-import type { RemedyTrial } from '../analyze/causes/remedy-order.ts';
-import type { ConstantValues, DecidingConstant } from '../analyze/statistics/constant-samples.ts';
-import type { Goal } from '../analyze/verdicts/goal-changes.ts';
-import { judgeSides } from '../analyze/verdicts/judge-sides.ts';
-import { constantSamples, decidingConstant, runUnderConstants } from '../assess/constants.ts';
-import type { Study } from '../assess/study.ts';
-import { profilesByName } from '../import/profiles/named.ts';
-import { remedyName } from '../output/diagnosis/trial-text.ts';
-import type { RunResult } from '../run/result.ts';
-import type { ParseResult } from '../scenario/parse-scenario.ts';
-import { changeLimits } from './change-limits.ts';
+} from '../../../analyze/advice/effects.ts';
+import { standardWhatIfs, type WhatIf } from '../../../analyze/advice/what-ifs.ts';
+import type { RemedyTrial } from '../../../analyze/causes/remedy-order.ts';
+import type {
+  ConstantValues,
+  DecidingConstant,
+} from '../../../analyze/statistics/constant-samples.ts';
+import type { Goal } from '../../../analyze/verdicts/goal-changes.ts';
+import { judgeSides } from '../../../analyze/verdicts/judge-sides.ts';
+import { changeLimits } from '../../../assess/change-limits.ts';
+import { constantSamples, decidingConstant, runUnderConstants } from '../../../assess/constants.ts';
+import type { Study } from '../../../assess/study.ts';
+import { profilesByName } from '../../../import/profiles/named.ts';
+import { remedyName } from '../../../output/diagnosis/trial-text.ts';
+import type { RunResult } from '../../../run/result.ts';
+import type { ParseResult } from '../../../scenario/parse-scenario.ts';
 
 export interface AdviceCandidate {
   readonly change: WhatIf;

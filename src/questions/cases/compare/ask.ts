@@ -1,23 +1,23 @@
 /** Simulates the settings of a comparison with the same seeds, and compares each with the first. */
 
-import type { Scenario } from '../../spec/scenario/index.ts';
-import type { ScenarioPoint } from '../analyze/figures/measured.ts';
-import type { Change } from '../analyze/verdicts/judge-sides.ts';
-import type { AskedCase } from '../assess/asked-case.ts';
-import { withCompactionTried } from '../assess/conditions/compaction.ts';
-import { decidingSides } from '../assess/deciding-case.ts';
-import { pointOf } from '../assess/outcome.ts';
+import type { Scenario } from '../../../../spec/scenario/index.ts';
+import type { ScenarioPoint } from '../../../analyze/figures/measured.ts';
+import type { Change } from '../../../analyze/verdicts/judge-sides.ts';
+import type { AskedCase } from '../../../assess/asked-case.ts';
+import { withCompactionTried } from '../../../assess/conditions/compaction.ts';
+import { decidingSides } from '../../../assess/deciding-case.ts';
+import { pointOf } from '../../../assess/outcome.ts';
 import {
   autoSteps,
   dependsOnChance,
   hasEnoughSeeds,
   withAutoSeeds,
   withEnoughSeeds,
-} from '../assess/seeds.ts';
-import type { Study } from '../assess/study.ts';
-import { MODEL_REVISION, VERSION } from '../run/version.ts';
-import type { ResultPoint, ResultSet } from '../store/result-set.ts';
-import { type Compared, type CompareOptions, compareSets } from './compare.ts';
+} from '../../../assess/seeds.ts';
+import type { Study } from '../../../assess/study.ts';
+import { MODEL_REVISION, VERSION } from '../../../run/version.ts';
+import type { ResultPoint, ResultSet } from '../../../store/result-set.ts';
+import { type Compared, type CompareOptions, compareSets } from './sets.ts';
 
 /** Stored results, or scenarios to simulate. */
 type Setting = ResultSet | { readonly name: string; readonly points: readonly AskedCase[] };

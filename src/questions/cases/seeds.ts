@@ -6,14 +6,14 @@ import { estimate } from '../../analyze/statistics/estimate.ts';
 import { sortRuns } from '../../analyze/summary.ts';
 import { pointOf } from '../../assess/outcome.ts';
 import { autoSteps, hasEnoughSeeds, withAutoSeeds, withEnoughSeeds } from '../../assess/seeds.ts';
+import type { Io } from '../../cli/io.ts';
+import { type Loaded, plansOf } from '../../cli/load.ts';
+import type { Runner } from '../../cli/runner.ts';
 import type { PlanOptions } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
 import { withSeeds } from '../../scenario/derived/seeds.ts';
-import { figuresOf, type SensitivityFigure } from '../../study/sensitivity.ts';
-import type { FirstRuns } from '../first-runs.ts';
-import type { Io } from '../io.ts';
-import { type Loaded, plansOf } from '../load.ts';
-import type { Runner } from '../runner.ts';
+import type { FirstRuns } from './first-runs.ts';
+import { figuresOf, type SensitivityFigure } from './sensitivity.ts';
 
 /** A parsed --until goal: `p99 ±5%` or `METRIC{labels} p99 ±5%`. `+-` can replace `±`. */
 export interface StoppingRule {

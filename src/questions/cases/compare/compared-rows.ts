@@ -1,22 +1,22 @@
 /** Chooses, orders and names the values on the one screen of `compare`. */
 
-import { STEP_METRIC } from '../../../engine/metrics/index.ts';
-import { stepText } from '../../analyze/cluster/plain-names.ts';
-import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
-import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
-import { comparedName, type MetricComparison, readLogfmt } from '../../analyze/verdicts/compare.ts';
+import { STEP_METRIC } from '../../../../engine/metrics/index.ts';
+import { stepText } from '../../../analyze/cluster/plain-names.ts';
+import { REQUEST_METRIC } from '../../../analyze/runs/outcome.ts';
+import { POD_STARTUP_METRIC } from '../../../analyze/runs/pods.ts';
+import {
+  comparedName,
+  type MetricComparison,
+  readLogfmt,
+} from '../../../analyze/verdicts/compare.ts';
 import {
   API_LATENCY_METRIC,
   KUBECTL_METRIC,
   LOAD_METRIC,
-} from '../../analyze/verdicts/metric-changes.ts';
-import { isProfileLoad, PROBE_NAME } from '../../scenario/kubernetes/pod-probe.ts';
-import type { MetricComparisonRow as Row } from '../tables/comparison.ts';
-import {
-  type ComparisonFindings,
-  type ComparisonOptions,
-  shownMetrics,
-} from './comparison-details.ts';
+} from '../../../analyze/verdicts/metric-changes.ts';
+import type { MetricComparisonRow as Row } from '../../../output/tables/comparison.ts';
+import { isProfileLoad, PROBE_NAME } from '../../../scenario/kubernetes/pod-probe.ts';
+import { type ComparisonFindings, type ComparisonOptions, shownMetrics } from './details.ts';
 
 /** Loads that are listed before everything else although they did not change significantly. */
 const UNCHANGED_LOADS_MAX = 2;
