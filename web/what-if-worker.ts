@@ -51,7 +51,10 @@ async function simulate(text: string, baseline: Answer | null): Promise<Answer> 
       drawnMs = performance.now();
     },
   });
-  const { scenario, runs, summary } = await judgeText(text, study);
+  const result = await judgeText(text, study);
+  const { summary } = result;
+  const [{ scenario }] = result.asked.points;
+  const runs = result.runsOf(0);
   if (question !== asked) throw new Cancelled();
   return {
     scenario,

@@ -1,5 +1,5 @@
 /** The law that an answer says so if a varied setting changes no figure at all. */
-import type { ComparisonFindings } from '../../src/questions/cases/compare/details.ts';
+import type { ComparisonFindings } from '../../src/questions/cases/compare/result.ts';
 import { type Asked, hasText, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';
 import type { User } from './user.ts';

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { compareScenarios, reviewScenario } from '../../src/index.ts';
 import type { Label } from '../../src/output/answer.ts';
-import type { ComparisonFindings } from '../../src/questions/cases/compare/details.ts';
+import type { ComparisonFindings } from '../../src/questions/cases/compare/result.ts';
 import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import { type Asked, hasText, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';

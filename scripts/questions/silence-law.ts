@@ -6,7 +6,7 @@ import { pendingPods } from '../../src/analyze/verdicts/headroom-changes.ts';
 import { isCheck } from '../../src/analyze/verdicts/judge-sides.ts';
 import { hasFaults, lacksPods } from '../../src/analyze/verdicts/point-verdict.ts';
 import type { Paragraphs } from '../../src/output/answer.ts';
-import type { ComparisonFindings } from '../../src/questions/cases/compare/details.ts';
+import type { ComparisonFindings } from '../../src/questions/cases/compare/result.ts';
 import { otherLeaders } from '../../src/run/leader-placements.ts';
 import { type Asked, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';

@@ -4,6 +4,7 @@ import { compareText } from '../../engine/core/index.ts';
 import { type HistogramData, mergeHistograms } from '../../engine/metrics/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import type { RunResult } from '../run/result.ts';
+import { resultsByPoint } from '../run/run-to-end.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
 import { asRun } from '../scenario/derived/open-ended.ts';
 import type { DiskProfile } from '../scenario/schema/value-types.ts';
@@ -17,7 +18,9 @@ import type { MetricSummary, PointOutage, ScenarioPoint } from './figures/measur
 import { scaleUpOf } from './figures/scale-up.ts';
 import { storeOfRun } from './figures/store-of-run.ts';
 import { electionsOf, shownFigures } from './figures/subject-figures.ts';
-import { type Summary, summaryNotes, variedIn } from './notes/notes.ts';
+import { variedTopics } from './notes/answer-facts.ts';
+import type { Finding } from './notes/note.ts';
+import { pointFindings, type Summary, summaryNotes } from './notes/notes.ts';
 import { partTimeRates } from './runs/active-rate.ts';
 import { rankBottlenecks } from './runs/bottlenecks.ts';
 import { componentCauses } from './runs/component-causes.ts';
@@ -75,37 +78,59 @@ export function summarize(
   scenarioPoints: readonly ScenarioPoint[],
   options: SummaryOptions = {},
 ): Summary {
-  const ordered = sortRuns(results);
-  const summaries: PointSummary[] = [];
-  const scenarios = scenarioPoints.map(({ scenario }) => scenario);
+  const byPoint = resultsByPoint(sortRuns(results), scenarioPoints.length);
+  return summarizeEach(scenarioPoints, (point) => byPoint[point], options);
+}
+
+/** Sees each point while its runs are in memory, and returns what the summary keeps of it. */
+export type PointVisitor = (
+  point: PointSummary,
+  runs: readonly RunResult[],
+  scenario: Scenario,
+) => PointSummary;
+
+/** Asks for the runs of one point at a time, so that a large sweep needs little memory. */
+export function summarizeEach(
+  given: readonly ScenarioPoint[],
+  runsOf: (point: number) => readonly RunResult[],
+  options: SummaryOptions,
+  visit: PointVisitor = (point) => point,
+): Summary {
+  const { version = VERSION, modelRevision = MODEL_REVISION, profiles = [] } = options;
+  const scenarios = given.map(({ scenario }) => scenario);
   const [subjects, question] = [figureSubjects(scenarios), questionOf(scenarios)];
-  const points = scenarioPoints.map((one, index) => {
-    const runs = ordered.filter((run) => run.point === index);
+  const summaries: PointSummary[] = [];
+  const findings: Finding[] = [];
+  const points = given.map((one, index) => {
+    const runs = runsOf(index);
     const point = { ...one, scenario: asRun(one.scenario, runs) };
     if (runs.length === 0) return point;
     const results = summarizePoint(index, point, runs, subjects, question);
-    summaries.push(judged(results, point.scenario, runs, options));
+    const summary = judged(results, point.scenario, runs, options);
+    findings.push(...pointFindings(summary, point.scenario, runs, profiles));
+    summaries.push(visit(summary, runs, point.scenario));
     return point;
   });
   const first = points[0].scenario;
-  let eventCount = 0;
-  for (const run of ordered) eventCount += run.eventCount;
+  const runs = summaries.flatMap((point) => point.runs);
+  const varied = variedTopics(scenarios);
   return {
     name: options.name ?? first.name,
     description: options.description ?? first.description,
-    version: options.version ?? VERSION,
-    modelRevision: options.modelRevision ?? MODEL_REVISION,
+    version,
+    modelRevision,
     command: options.command ?? '',
     seed: first.seed,
     replications: first.replications,
     horizonNs: first.horizonNs,
     warmupNs: first.warmupNs,
-    eventCount,
-    interrupted: ordered.some((run) => run.interrupted),
+    eventCount: runs.reduce((sum, run) => sum + run.eventCount, 0),
+    interrupted: runs.some((run) => run.interrupted),
     axes: axisNames(points),
     points: withVariedCauses(summaries, points),
-    notes: summaryNotes(summaries, points, ordered, options.profiles ?? []),
-    ...variedIn(points),
+    notes: summaryNotes(findings, summaries, points),
+    ...(varied.length > 0 && { varied }),
+    question,
     exitStatus: exitStatusAt(summaries),
   };
 }
@@ -145,7 +170,7 @@ function judged(
 }
 
 /** Marks the causes whose remedy another of these points has tried. */
-export function withVariedCauses(
+function withVariedCauses(
   summaries: readonly PointSummary[],
   points: readonly ScenarioPoint[],
 ): PointSummary[] {
@@ -238,7 +263,7 @@ function outagesOf(run: RunResult, scenario: Scenario): PointOutage[] {
   });
 }
 
-function summarizeMetrics(runs: readonly RunResult[]): MetricSummary[] {
+export function summarizeMetrics(runs: readonly RunResult[]): MetricSummary[] {
   const groups = new Map<string, (MetricRow | null)[]>();
   runs.forEach((run, r) => {
     for (const row of metricRows(run.metrics, selectSegments(run.metrics.segments))) {

@@ -12,7 +12,10 @@ export interface AskedCase extends ScenarioPoint {
 }
 
 /** Reruns of the case get the same change. */
-export function changedCase(asked: AskedCase, apply: (scenario: Scenario) => Scenario): AskedCase {
+export function changedCase<Case extends AskedCase>(
+  asked: Case,
+  apply: (scenario: Scenario) => Scenario,
+): Case {
   return {
     ...asked,
     scenario: apply(asked.scenario),
@@ -20,6 +23,18 @@ export function changedCase(asked: AskedCase, apply: (scenario: Scenario) => Sce
       const scenario = asked.read(set, fixed);
       return scenario && apply(scenario);
     },
+  };
+}
+
+/** Keeps the case's name and seeds. Returns the same case if the settings are invalid. */
+export function withSettings(asked: AskedCase, own: readonly string[]): AskedCase {
+  const { name, replications, addsSeeds } = asked.scenario;
+  const changed = asked.read(own);
+  if (changed === null) return asked;
+  return {
+    ...asked,
+    scenario: { ...changed, name, replications, addsSeeds },
+    read: (set, fixed = []) => asked.read(set, [...own, ...fixed]),
   };
 }
 

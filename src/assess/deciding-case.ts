@@ -1,8 +1,8 @@
 import { figureValues } from '../analyze/runs/figure-values.ts';
 import { REQUEST_METRIC } from '../analyze/runs/outcome.ts';
-import { type AskedCase, changedCase, withHorizon } from './asked-case.ts';
+import { summarize } from '../analyze/summary.ts';
+import { type AskedCase, changedCase } from './asked-case.ts';
 import type { SpentCredits } from './conditions/credits.ts';
-import { KUBERNETES_SLOS } from './conditions/kubernetes-slos.ts';
 import { recoveryOnSlowerCpus } from './conditions/slower-cpus.ts';
 import { type LastingCase, lastingCase, withTimeForWork } from './lasting.ts';
 import type { Assessed } from './outcome.ts';
@@ -65,25 +65,8 @@ export async function decidingCase(asked: AskedCase, study: Study): Promise<Deci
   return decidingCaseOf(await withTimeForWork(asked, study), study);
 }
 
-/** Decides the sides of a comparison. They compare only with one length and the same limits. */
-export async function decidingSides(
-  sides: readonly (readonly AskedCase[])[],
-  study: Study,
-): Promise<AskedCase[][]> {
-  const decided: AskedCase[][] = [];
-  for (const side of sides) {
-    const own: AskedCase[] = [];
-    for (const asked of side) own.push((await decidingCase(asked, study)).asked);
-    decided.push(own);
-  }
-  const lengths = decided
-    .flat()
-    .map(({ scenario }) => (scenario.isHorizonAuto ? scenario.horizonNs : 0));
-  const horizonNs = lengths.reduce((a, b) => Math.max(a, b), 0);
-  const needsSlos = decided.flat().some(({ assessment }) => assessment?.decidedBy === 'slos');
-  return decided.map((side) =>
-    side.map((asked) =>
-      withHorizon(needsSlos ? changedCase(asked, KUBERNETES_SLOS.apply) : asked, horizonNs),
-    ),
-  );
+/** Unlike a trial, the point also has the doubts that its runs leave open. */
+export function answered({ asked: { assessment }, found }: DecidedCase): Assessed {
+  const { scenario, runs } = found;
+  return { ...found, point: summarize(runs, [{ scenario, assessment }]).points[0] };
 }

@@ -2,6 +2,7 @@
 
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { contentKey } from '../run/create-run.ts';
+import type { RunFailure } from '../run/failure.ts';
 import { planRuns, type RunPlan } from '../run/plan.ts';
 import type { RunResult } from '../run/result.ts';
 import { resultsByPoint, runToEnd } from '../run/run-to-end.ts';
@@ -16,11 +17,59 @@ export interface RerunPlan {
 }
 
 /** Runs the simulations of a question. Pass your own to use threads or a cache. */
+/** Watches the first run of each point. */
+export interface FirstRunsListener {
+  /** Whether every point has a run, and nothing is shown yet. */
+  readonly isDue: boolean;
+  add(run: RunResult): void;
+  show(): void;
+}
+
+export interface Batch {
+  /** Names the step for a progress line. */
+  readonly label: string;
+  /** Receives each result in completion order. If set, `Executed.results` stays empty. */
+  readonly onResult?: (result: RunResult) => void;
+  /** Reports a crashed run and continues. By default, a crash stops all runs and is thrown. */
+  readonly keepGoing?: boolean;
+  readonly firstRuns?: FirstRunsListener;
+}
+
+export interface Executed {
+  /** Results in plan order. Some are missing if the job was interrupted. */
+  readonly results: readonly RunResult[];
+  readonly interrupted: boolean;
+  /** Number of runs that were loaded from the store. */
+  readonly reused: number;
+  /** Number of runs that reached their horizon. */
+  readonly finished: number;
+  /** With `keepGoing`, the first crashed run in plan order. */
+  readonly failure: RunFailure | null;
+}
+
 export interface Study {
   /** All replications of each scenario, in order. `label` names the step for a progress line. */
   simulate(scenarios: readonly Scenario[], label: string): Promise<RunResult[][]>;
   /** One replication; null if it exceeded `eventsMax`, crashed or was interrupted. */
   rerun?(plan: RerunPlan): Promise<RunResult | null>;
+  /** Many runs side by side. After Ctrl-C, it returns what has finished. */
+  execute?(plans: readonly RunPlan[], batch: Batch): Promise<Executed>;
+}
+
+/** `plans` has all replications of its points. Without `execute`, they run point by point. */
+export async function execute(
+  study: Study,
+  plans: readonly RunPlan[],
+  batch: Batch,
+): Promise<Executed> {
+  if (study.execute) return study.execute(plans, batch);
+  const results: RunResult[] = [];
+  const { label, onResult = (result: RunResult) => results.push(result) } = batch;
+  for (const { point, scenario } of plans.filter(({ replication }) => replication === 0)) {
+    const [runs] = await study.simulate([scenario], label);
+    for (const run of runs) onResult({ ...run, point });
+  }
+  return { results, interrupted: false, reused: 0, finished: plans.length, failure: null };
 }
 
 /** A study without `rerun` gives the same answer, but cannot stop a run early. */

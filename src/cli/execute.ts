@@ -1,9 +1,9 @@
 /** Runs a plan with a progress line; an aborted signal (Ctrl-C) ends it early. */
 
+import type { Batch, Executed } from '../assess/study.ts';
 import type { RunListener, SweepExecutor } from '../executor/executor.ts';
 import { expectedWork } from '../executor/expected-work.ts';
 import { NO_STORE, type RunStore, StoredExecutor } from '../executor/stored.ts';
-import type { FirstRuns } from '../questions/cases/first-runs.ts';
 import { fractionDone, type RunProgress } from '../run/create-run.ts';
 import type { RunFailure } from '../run/failure.ts';
 import type { RunPlan } from '../run/plan.ts';
@@ -11,37 +11,15 @@ import type { RunResult } from '../run/result.ts';
 import type { Io } from './io.ts';
 import { formatDuration, ProgressDisplay } from './progress.ts';
 
-export interface ExecuteOptions {
+export interface ExecuteOptions extends Batch {
   /** The caller closes it. */
   readonly shared: SweepExecutor;
-  /** Label of the progress line. */
-  readonly label: string;
   /** Cache of results. Stored runs are reused, and finished runs are added. */
   readonly store?: RunStore;
-  /** Receives each result in completion order. If set, `Executed.results` stays empty. */
-  readonly onResult?: (result: RunResult) => void;
-  /** Reports a crashed run and continues. By default, a crash stops all runs and is thrown. */
-  readonly keepGoing?: boolean;
   /** Stops all runs soon after one has had more events. */
   readonly eventsMax?: number;
-  /** Gets each result, and is shown as soon as it is due while other runs remain. */
-  readonly firstRuns?: FirstRuns;
   /** What to tell the user, once, if the runs will take minutes. */
   readonly ifLong?: (leftMs: number) => string;
-}
-
-export interface Executed {
-  /** Results in plan order. Some are missing if the job was interrupted. */
-  readonly results: readonly RunResult[];
-  readonly interrupted: boolean;
-  readonly executor: string;
-  readonly wallMs: number;
-  /** Number of runs that were loaded from the store. */
-  readonly reused: number;
-  /** Number of runs that reached their horizon. */
-  readonly finished: number;
-  /** With `keepGoing`, the first crashed run in plan order. */
-  readonly failure: RunFailure | null;
 }
 
 /** Abbreviates a count: 1234567 becomes '1.2 M'. */
@@ -204,8 +182,6 @@ export async function execute(
   return {
     results,
     interrupted: finished < plans.length,
-    executor: executor.name,
-    wallMs: progress.elapsedMs(),
     reused: executor.counts.reused,
     finished,
     failure,

@@ -1,7 +1,6 @@
 /** Loads scenarios from a file and the files that it references, and reports every error. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
-import type { ScenarioPoint } from '../analyze/figures/measured.ts';
 import { readTextFile, SCENARIO_BYTES_MAX } from '../host/files.ts';
 import { noteLongRead } from '../host/messages.ts';
 import { findPackageRoot } from '../host/package-root.ts';
@@ -9,17 +8,15 @@ import { UserError } from '../host/user-error.ts';
 import { detect, unusable } from '../import/formats/detect.ts';
 import { isPasted } from '../import/formats/pasted-file.ts';
 import { profilesByName } from '../import/profiles/named.ts';
+import { type AskedCases, casesOf, type ReadCase } from '../questions/cases/read.ts';
 import { knownConstants } from '../run/constants.ts';
-import { type PlanOptions, planRuns, type RunPlan } from '../run/plan.ts';
 import { toolOf } from '../scenario/benchmark/tools.ts';
 import { isOpenEnded } from '../scenario/derived/open-ended.ts';
 import { withSeeds } from '../scenario/derived/seeds.ts';
-import { type Experiment, expandExperiment } from '../scenario/experiments/experiment.ts';
 import type { ParseOptions } from '../scenario/experiments/parse-options.ts';
 import type { SweepOptions } from '../scenario/experiments/sweep-file.ts';
 import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
 import { inItsLayer, recording } from '../scenario/reader/layers.ts';
-import type { DiskProfile } from '../scenario/schema/value-types.ts';
 import type { Problem } from '../scenario/syntax/problem.ts';
 import type { Benchmarks, Composed } from '../sources/benchmark/compose.ts';
 import { benchmarkError } from '../sources/benchmark/error.ts';
@@ -46,7 +43,6 @@ export interface LoadOptions {
   readonly quick?: boolean;
   /** Sweep axes from the command line. They turn the scenario into an experiment. */
   readonly sweep?: SweepOptions;
-  readonly atPoint?: ParseOptions['atPoint'];
   /** Previously read file contents, possibly from another machine, to use instead of the disk. */
   readonly source?: LoadedSource;
   /** Absent for a command that cannot run a benchmark. */
@@ -68,26 +64,15 @@ export interface LoadedSource {
   readonly growth?: number;
 }
 
-export interface Loaded extends LoadedSource {
-  readonly name: string;
-  readonly description: string;
-  readonly points: readonly ScenarioPoint[];
-  readonly experiment: Experiment | null;
-  /** The disk profiles that the scenario can reference. */
-  readonly profiles: readonly DiskProfile[];
-  /** Whether replications run in antithetic pairs. */
-  readonly antithetic?: boolean;
-  /**
-   * A point with further assignments; null if invalid. With none, it lists its settings. `fixed`
-   * are those that the point has got since it was read.
-   */
-  variant?(point: number, set: readonly string[], fixed?: readonly string[]): Scenario | null;
-  /** The changed settings of the file alone; undefined unless it is a valid scenario. */
-  givenSettings?(): Scenario['changedSettings'];
+export interface Loaded extends LoadedSource, AskedCases<ReadCase> {}
+
+export interface ParsedFile extends ParseResult, LoadedSource {
+  /** Null if the file is invalid. */
+  cases(): AskedCases<ReadCase> | null;
 }
 
 /** `name` is a path, or the name of a bundled cluster, experiment or example. */
-export function parseFile(name: string, options: LoadOptions): ParseResult & LoadedSource {
+export function parseFile(name: string, options: LoadOptions): ParsedFile {
   const { source, benchmarks } = options;
   const known = source?.text ?? benchmarks?.bundledText(name);
   const file = known === undefined ? findScenario(name, findPackageRoot()) : name;
@@ -100,7 +85,14 @@ export function parseFile(name: string, options: LoadOptions): ParseResult & Loa
     : undefined;
   const files = { ...source?.files };
   if (composed?.problems.length)
-    return { scenario: null, experiment: null, problems: composed.problems, text, files };
+    return {
+      scenario: null,
+      experiment: null,
+      problems: composed.problems,
+      text,
+      files,
+      cases: () => null,
+    };
   const fromDisk = recording((composed ?? own).reader, files);
   const reader = storedReader(files, fromDisk);
   const parse: ParseOptions = {
@@ -113,7 +105,6 @@ export function parseFile(name: string, options: LoadOptions): ParseResult & Loa
     replications: options.replications,
     quick: options.quick,
     sweep: options.sweep,
-    atPoint: options.atPoint,
     listsSettings: options.listsSettings,
     hasFormerDefaults: options.hasFormerDefaults,
     // A command reads a source again with its own settings, which can leave others idle.
@@ -124,13 +115,15 @@ export function parseFile(name: string, options: LoadOptions): ParseResult & Loa
   const nodes = known === undefined && !isConfiguration ? benchmarks?.nodes : undefined;
   if (nodes !== undefined) refuseOtherGrowth([...options.set, ...(options.sweep?.axes ?? [])]);
   const growth = nodes === undefined ? source?.growth : growthFor(nodes, text, parse);
-  const parsed = parseScenario(composed?.text ?? text, withGrowth(parse, growth));
+  const [whole, grown] = [composed?.text ?? text, withGrowth(parse, growth)];
+  const parsed = parseScenario(whole, grown);
   if (benchmarks === undefined && parsed.scenario && isOpenEnded(parsed.scenario))
     refuseBenchmark(name);
   const problems = composed
     ? inTheirLayers(parsed.problems, composed, parse)
     : pointToImport(parsed.problems, text, name);
-  return { ...parsed, problems, text, files, composed, growth };
+  const cases = (): AskedCases<ReadCase> | null => casesOf(parsed, whole, grown);
+  return { ...parsed, problems, text, files, composed, growth, cases };
 }
 
 function refuseBenchmark(file: string): never {
@@ -174,12 +167,6 @@ function pointToImport(
   return [{ ...problems[0], code: 'WT1016', message, hint, nearest: '', expected: '', found: '' }];
 }
 
-/** Plans a run for every point and replication. */
-export function plansOf(loaded: Loaded, options: PlanOptions = {}): RunPlan[] {
-  const scenarios = loaded.points.map((point) => point.scenario);
-  return planRuns(scenarios, { ...options, antithetic: loaded.antithetic });
-}
-
 function checkEvenReplications(points: Loaded['points'], file: string): void {
   const odd = points.find(({ scenario }) => scenario.replications % 2 === 1);
   if (odd === undefined) return;
@@ -208,34 +195,14 @@ export function loadScenario(file: string, options: LoadOptions, io: Io): Loaded
 
 function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
   noteLongRead(file, io);
-  const { scenario, experiment, problems, ...source } = parseFile(file, options);
-  const { files } = source;
+  const { scenario: _, experiment: __, problems, cases, ...source } = parseFile(file, options);
   if (source.composed) io.err(options.benchmarks?.takeAssumptions() ?? '');
-  const variant: NonNullable<Loaded['variant']> = (point, more, fixed = []) => {
-    const overrides = [...fixed, ...more];
-    const again = { ...options, source, listsSettings: more.length === 0 };
-    if (experiment === null)
-      return parseFile(file, { ...again, set: [...options.set, ...overrides] }).scenario;
-    const changed = parseFile(file, { ...again, atPoint: { index: point, overrides } }).experiment;
-    return changed && expandExperiment(changed)[point].scenario;
-  };
   const alone = { ...options, source, set: [], sweep: undefined, listsSettings: true };
   const givenSettings = (): Scenario['changedSettings'] =>
     parseFile(file, alone).scenario?.changedSettings;
-  const read = { experiment, ...source, variant, givenSettings };
-  if (experiment !== null) {
-    const points = expandExperiment(experiment).map(({ axes, scenario }) => ({
-      scenario,
-      axes,
-    }));
-    const { name, description } = experiment;
-    return { name, description, points, ...read, profiles: profilesOf(files) };
-  }
-  if (scenario !== null) {
-    const { name, description } = scenario;
-    const profiles = profilesOf(files);
-    return { name, description, points: [{ scenario }], ...read, profiles };
-  }
+  const asked = cases();
+  if (asked !== null)
+    return { ...asked, ...source, givenSettings, profiles: profilesOf(source.files) };
   printProblems(problems, io);
   io.err(`${file}: ${problems.length} error${problems.length === 1 ? '' : 's'}, nothing was run\n`);
   // A benchmark's variables can be credentials.

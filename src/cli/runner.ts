@@ -1,7 +1,7 @@
 /** Makes all runs of one command, with one executor, one cache and one Ctrl-C handler. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
-import type { RerunPlan, Study } from '../assess/study.ts';
+import type { Executed, RerunPlan, Study } from '../assess/study.ts';
 import { tuneCompiler } from '../executor/compiler-flags.ts';
 import { createExecutor } from '../executor/create-executor.ts';
 import type { SweepExecutor } from '../executor/executor.ts';
@@ -12,7 +12,8 @@ import { RunFailure } from '../run/failure.ts';
 import { planRuns, type RunPlan } from '../run/plan.ts';
 import type { RunResult } from '../run/result.ts';
 import { resultsByPoint } from '../run/run-to-end.ts';
-import { type Executed, type ExecuteOptions, execute } from './execute.ts';
+import type { Volatile } from '../store/result-files.ts';
+import { type ExecuteOptions, execute } from './execute.ts';
 import type { CommandIo, Io } from './io.ts';
 import { longRunText, quickerCommand } from './long-runs.ts';
 
@@ -38,10 +39,12 @@ export class Runner implements Study {
   /** Its threads keep their optimized code and snapshots between runs. */
   #executor: SweepExecutor | undefined;
   #hasToldLong = false;
+  readonly #startMs: number;
 
   constructor(options: RunnerOptions, io: RunnerIo) {
     this.#options = options;
     this.#io = io;
+    this.#startMs = io.nowMs();
     // An estimate ends before optimized code pays off.
     tuneCompiler('brief');
     this.#interrupts = io.interrupts(() => undefined);
@@ -51,8 +54,10 @@ export class Runner implements Study {
     return this.#interrupts.signal.aborted;
   }
 
-  get executorName(): string {
-    return this.#executor?.name ?? '';
+  /** What a manifest records of how the runs were made. */
+  get volatile(): Volatile {
+    const wallSeconds = (this.#io.nowMs() - this.#startMs) / 1000;
+    return { wallSeconds, executor: this.#executor?.name ?? '' };
   }
 
   /** After Ctrl-C, it returns what has finished. */

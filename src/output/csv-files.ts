@@ -1,4 +1,5 @@
 /** Produces all CSV files of a result, in chunks or whole. */
+
 import { type CellTable, cellTable, csvChunks, type ResultTable } from './csv.ts';
 import {
   availabilityEstimatesTable,
@@ -17,6 +18,7 @@ import { PointRows, pointsTable } from './tables/points.ts';
 import { resourcesRows, resourcesTable } from './tables/resources.ts';
 import { runsTable, runsTableOf } from './tables/runs.ts';
 import type { OutputInput } from './tables/shared.ts';
+import { pointsWithRuns } from './tables/shared.ts';
 import { stagesRows, stagesTable } from './tables/stages.ts';
 import { summaryTable, summaryTableOf } from './tables/summary.ts';
 import { thresholdsRows, thresholdsTable } from './tables/thresholds.ts';
@@ -64,7 +66,7 @@ export const tables: readonly TableShape[] = [
  * set of files is fixed, plus pods.csv for Kubernetes. A file without rows still has its header.
  */
 export function csvFiles(input: OutputInput): CsvFile[] {
-  const hasPods = input.results.some((result) => result.timeline !== null);
+  const hasPods = input.points.some(({ scenario }) => scenario.kubernetes !== null);
   return [
     runsFile(input),
     csvFile(estimatesTable, () => estimatesRows(input)),
@@ -106,13 +108,11 @@ function runsFile(input: OutputInput): CsvFile {
   });
 }
 
-function pointsFile({ summary, results, points }: OutputInput): CsvFile {
+export function pointsFile(input: OutputInput): CsvFile {
   return lazyFile(pointsTable.file, () => {
-    const found = new PointRows(points);
-    for (const one of summary.points) {
-      const runs = results.filter(({ point }) => point === one.point);
-      found.add(one, runs, points[one.point].scenario);
-    }
+    const found = new PointRows(input.points);
+    for (const [one, runs] of pointsWithRuns(input))
+      found.add(one, runs, input.points[one.point].scenario);
     return csvFile(found.table(), () => found.rows);
   });
 }

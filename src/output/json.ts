@@ -1,7 +1,5 @@
 /** Renders the JSON documents of the commands. Programs rely on their kinds and keys. */
 import type { Summary } from '../analyze/notes/notes.ts';
-import type { Advice } from '../questions/cases/advise/answer.ts';
-import type { ComparisonFindings } from '../questions/cases/compare/details.ts';
 
 /** NaN and infinities become null. */
 export function jsonText(data: unknown): string {
@@ -11,12 +9,4 @@ export function jsonText(data: unknown): string {
 /** The data behind the tables of a run, in the order of the summary's fields. */
 export function renderJson(summary: Summary): string {
   return jsonText({ kind: 'wavetank/summary/v1', ...summary });
-}
-
-export function adviceJson({ constants: _, ...advice }: Advice): string {
-  return jsonText({ kind: 'wavetank/advice/v1', ...advice });
-}
-
-export function comparisonJson(findings: ComparisonFindings): string {
-  return jsonText({ kind: 'wavetank/comparison/v1', ...findings });
 }

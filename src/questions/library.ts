@@ -1,24 +1,25 @@
 /** The studies of the command line as functions of a scenario's YAML text. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
-import type { GoalAdvice } from '../analyze/advice/effects.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
-import type { AskedCase } from '../assess/asked-case.ts';
+import { STUDY_DEFAULTS } from '../assess/defaults.ts';
 import { localStudy, type Study } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
 import { withMeasurements } from '../import/calibrate/measured-files.ts';
 import { profilesByName } from '../import/profiles/named.ts';
 import { knownConstants } from '../run/constants.ts';
-import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import type { ParseOptions } from '../scenario/experiments/parse-options.ts';
+import { parseScenario } from '../scenario/parse-scenario.ts';
 import type { FileReader } from '../scenario/reader/distribution.ts';
 import { renderProblem } from '../scenario/syntax/problem.ts';
-import { adviseOn, candidatesOf } from './cases/advise/ranking.ts';
-import type { Compared } from './cases/compare/sets.ts';
+import { askAdvice } from './cases/advise/ask.ts';
+import type { Advice } from './cases/advise/result.ts';
+import { askCases } from './cases/ask.ts';
 import { compareSettings } from './cases/compare/ask.ts';
-import { STUDY_DEFAULTS } from '../assess/defaults.ts';
 import { readGates } from './cases/compare/gates.ts';
-import { advisedCase, explainFirstRun, remedyTrialOf } from './cases/advise/ask.ts';
-import { runCase } from './cases/ask.ts';
+import type { ComparisonFindings } from './cases/compare/result.ts';
+import type { ExplainOptions } from './cases/explain.ts';
+import { type AskedCases, casesOf, type ReadCase } from './cases/read.ts';
 import { askCapacity } from './plan/capacity/ask.ts';
 import { type CapacityQuery, capacityQuestions, growthRange } from './plan/capacity/question.ts';
 import type { CapacityResult } from './plan/capacity/result.ts';
@@ -50,14 +51,12 @@ export interface LimitOptions
   readonly seedsMax?: number;
 }
 
-function parse(
+function casesIn(
   text: string,
   options: StudyOptions,
-  set: readonly string[],
-  listsSettings = false,
-): ParseResult {
-  return parseScenario(text, {
-    listsSettings,
+  set: readonly string[] = [],
+): AskedCases<ReadCase> {
+  const parse: ParseOptions = {
     file: 'scenario',
     reader: options.reader && withMeasurements(options.reader),
     profiles: profilesByName,
@@ -65,7 +64,20 @@ function parse(
     overrides: [...(options.set ?? []), ...set],
     seed: options.seed,
     replications: options.seeds,
-  });
+  };
+  const parsed = parseScenario(text, parse);
+  const asked = casesOf(parsed, text, parse);
+  if (asked !== null) return asked;
+  const [{ code, hint }] = parsed.problems;
+  const message = parsed.problems.map(renderProblem).join('\n\n');
+  throw new UserError({ code, message, path: '', hint });
+}
+
+function caseOf(text: string, options: StudyOptions, set?: readonly string[]): ReadCase {
+  const { experiment, points } = casesIn(text, options, set);
+  if (experiment === null) return points[0];
+  const message = 'the text is an experiment, but a study takes a scenario';
+  throw new UserError({ code: 'WT8042', message, path: '', hint: 'Pass its base scenario.' });
 }
 
 export function readScenario(
@@ -73,26 +85,16 @@ export function readScenario(
   options: StudyOptions,
   set: readonly string[] = [],
 ): Scenario {
-  const { scenario, problems } = parse(text, options, set);
-  if (scenario !== null) return scenario;
-  if (problems.length > 0) {
-    const message = problems.map(renderProblem).join('\n\n');
-    throw new UserError({ code: problems[0].code, message, path: '', hint: problems[0].hint });
-  }
-  const message = 'the text is an experiment, but a study takes a scenario';
-  throw new UserError({ code: 'WT8042', message, path: '', hint: 'Pass its base scenario.' });
+  return caseOf(text, options, set).scenario;
 }
 
-function caseOf(text: string, options: StudyOptions): AskedCase {
-  return {
-    scenario: readScenario(text, options),
-    read: (set, fixed = []) => parse(text, options, [...fixed, ...set]).scenario,
-  };
-}
-
-/** `wavetank run`: the verdict and the figures of the case that decides. */
-export async function runScenario(text: string, options: StudyOptions = {}): Promise<Summary> {
-  return (await runCase(caseOf(text, options), options.study ?? localStudy())).summary;
+/** `wavetank run`: the verdict and the figures of the case that decides, for each point. */
+export async function runScenario(
+  text: string,
+  options: StudyOptions & Pick<ExplainOptions, 'try'> = {},
+): Promise<Summary> {
+  const { study = localStudy() } = options;
+  return (await askCases(casesIn(text, options), { try: options.try }, study)).summary;
 }
 
 function planOptions<T extends LimitOptions>(options: T): Omit<T, 'headroom'> & PlannerOptions {
@@ -136,14 +138,14 @@ export async function compareScenarios(
     readonly gates?: readonly string[];
     readonly uncertainty?: number;
   } = {},
-): Promise<Compared> {
+): Promise<ComparisonFindings> {
   const { study = localStudy(), uncertainty = 0 } = options;
   const gates = readGates(options.gates ?? []);
   const settings = Object.entries({ before, after }).map(([name, text]) => ({
     name,
     points: [caseOf(text, options)],
   }));
-  return (await compareSettings(settings, { gates, uncertainty }, study)).compared[0];
+  return (await compareSettings(settings, { gates, uncertainty }, study)).findings;
 }
 
 /** `wavetank review`: the cost of each fault, the load with one host down, and timer conflicts. */
@@ -159,15 +161,8 @@ export async function reviewScenario(
 export async function adviseScenario(
   text: string,
   options: StudyOptions & { readonly uncertainty?: number } = {},
-): Promise<GoalAdvice[]> {
+): Promise<Advice> {
   const { study = localStudy(), uncertainty = STUDY_DEFAULTS.uncertainty } = options;
   const seeded = { ...options, seeds: options.seeds ?? STUDY_DEFAULTS.adviceSeeds };
-  const { scenario, read } = await advisedCase(
-    readScenario(text, seeded),
-    (set, fixed = []) => parse(text, seeded, [...fixed, ...set], set.length === 0),
-    study,
-  );
-  const remedy = remedyTrialOf(await explainFirstRun(scenario, read, study));
-  const { possible } = candidatesOf(scenario, read, remedy);
-  return adviseOn(scenario, possible, uncertainty, study);
+  return askAdvice(caseOf(text, seeded), { uncertainty }, study);
 }

@@ -6,12 +6,12 @@ import { summarize } from '../analyze/summary.ts';
 import { isInside } from '../host/directory.ts';
 import { writeFilesAtomically } from '../host/files.ts';
 import { UserError } from '../host/user-error.ts';
-import { MODEL_REVISION, VERSION } from '../run/version.ts';
 import { refuseIfLocked } from './directory-lock.ts';
 import { readManifestListing } from './listed-files.ts';
 import type { OutputKind } from './replaceable.ts';
 import { checkReplaceable, reasonToKeep, writeStudyFile } from './replaceable.ts';
 import { removeResults, writeResults } from './result-directory.ts';
+import type { Volatile } from './result-files.ts';
 import { MINIMAL_FILES, outputFiles } from './result-files.ts';
 import type { ResultSet } from './result-set.ts';
 import { storeAnswer } from './stored-answer.ts';
@@ -87,22 +87,14 @@ interface SimulatedSides {
 export function writeSides(
   out: string,
   { command, files, ...sides }: SimulatedSides,
-  executed: { readonly executor: string; readonly wallMs: number },
+  volatile: Volatile,
 ): void {
   const write = (folder: string, points: ResultSet['points']): void => {
     if (points.length === 0) return;
     const results = points.flatMap(({ runs }, point) => runs.map((run) => ({ ...run, point })));
-    const summary = summarize(results, points, {
-      version: VERSION,
-      modelRevision: MODEL_REVISION,
-      command,
-    });
+    const summary = summarize(results, points, { command });
     const input = { summary, results, points };
-    writeResults(
-      folder,
-      outputFiles(input, { points, files }, executed, MINIMAL_FILES, false),
-      results,
-    );
+    writeResults(folder, outputFiles(input, files, volatile, MINIMAL_FILES, false), results);
     storeAnswer(folder, summary);
   };
   write(out, sides.points);

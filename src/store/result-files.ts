@@ -40,19 +40,25 @@ export function printedConfig(loaded: Written, { isRecord = false } = {}): strin
   ).join('---\n');
 }
 
+/** How the runs were made. It is the only part of a manifest that depends on the machine. */
+export interface Volatile {
+  readonly wallSeconds: number;
+  readonly executor: string;
+}
+
 /** Returns a run's output files: the selected CSV files, the sequence diagram and manifest.json. */
 export function outputFiles(
   input: OutputInput,
-  loaded: Written,
-  executed: { readonly wallMs: number; readonly executor: string },
+  stored: StoredFiles,
+  volatile: Volatile,
   names?: readonly string[],
   withDiagram = true,
 ): OutputFile[] {
   const files = [...chosenFiles(csvFiles(input), names), ...benchmarkFiles(input)];
-  const diagram = sequenceDiagram(input.results[0]?.timeline?.messages ?? []);
+  const [first] = input.results;
+  const diagram = sequenceDiagram(first?.timeline?.messages ?? []);
   if (withDiagram && diagram !== '') files.push({ name: 'sequence.mmd', text: [diagram] });
-  const volatile = { wallSeconds: executed.wallMs / 1000, executor: executed.executor };
-  return withManifest(files, input.summary, loaded, volatile);
+  return withManifest(files, input.summary, { points: input.points, files: stored }, volatile);
 }
 
 /** A file that is generated in chunks while it is written, so it is never fully in memory. */
@@ -76,7 +82,7 @@ export function withManifest(
   files: readonly StreamedFile[],
   summary: Summary,
   loaded: Written,
-  volatile: Readonly<Record<string, unknown>>,
+  volatile: Volatile,
 ): OutputFile[] {
   const entries: FileEntry[] = [];
   function* listed({ name, text }: StreamedFile): Generator<Uint8Array> {

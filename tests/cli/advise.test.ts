@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import type { Advice } from '../../src/questions/cases/advise/answer.ts';
+import type { Advice } from '../../src/questions/cases/advise/result.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';

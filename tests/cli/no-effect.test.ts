@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import type { NoEffect } from '../../src/analyze/figures/no-effect.ts';
-import type { ComparisonFindings } from '../../src/questions/cases/compare/details.ts';
+import type { ComparisonFindings } from '../../src/questions/cases/compare/result.ts';
 import { assertShape } from '../support/shape.ts';
 import { call, replyOf, temporaryFolder } from './support.ts';
 import { jsonOf } from './typed-answers.ts';

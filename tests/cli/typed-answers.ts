@@ -5,8 +5,8 @@ import type { Diagnosis, PointSummary } from '../../src/analyze/causes/diagnosis
 import type { Note } from '../../src/analyze/notes/note.ts';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
 import type { Tone } from '../../src/output/answer.ts';
-import type { Advice } from '../../src/questions/cases/advise/answer.ts';
-import type { ComparisonFindings } from '../../src/questions/cases/compare/details.ts';
+import type { Advice } from '../../src/questions/cases/advise/result.ts';
+import type { ComparisonFindings } from '../../src/questions/cases/compare/result.ts';
 import { type GateCheck, gateChecks } from '../../src/questions/gate/answer/checks.ts';
 import type { CheckReport } from '../../src/questions/gate/answer/ci.ts';
 import type { ProposalReport } from '../../src/questions/gate/answer/proposal-report.ts';

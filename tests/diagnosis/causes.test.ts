@@ -222,9 +222,11 @@ test('advise tries the remedy first, and ranks it with the other changes', async
   const flags = ['-s', 'horizon=2s', '--seeds', '2', '--uncertainty', '0', '--out', out];
   const printed = await call(['advise', caseFile('slow-disks'), ...flags]);
   record(verdictText(printed));
-  assertShape(adviceOf(printed).remedy, { after: { verdict: 'pass', causes: [] } });
-  const { remedy, goals } = JSON.parse(readFileSync(join(out, 'advice.json'), 'utf8'));
-  assert.deepEqual(remedy.remedies[0].set, ['etcd.disk.fsync=nvme-plp']);
+  assertShape(adviceOf(printed).diagnosis.trial?.remedy, {
+    after: { verdict: 'pass', causes: [] },
+  });
+  const { diagnosis, goals } = JSON.parse(readFileSync(join(out, 'advice.json'), 'utf8'));
+  assert.deepEqual(diagnosis.trial.remedy.remedies[0].set, ['etcd.disk.fsync=nvme-plp']);
   const effect = goals[0].effects.find(
     ({ change }: Effect) => change.set[0] === 'etcd.disk.fsync=nvme-plp',
   );

@@ -8,6 +8,7 @@ import { comparePaired } from '../../src/analyze/statistics/paired.ts';
 import { metricChanges } from '../../src/analyze/verdicts/metric-changes.ts';
 import { detailsText } from '../../src/output/render/terminal.ts';
 import { comparisonAnswer } from '../../src/questions/cases/compare/answer.ts';
+import { joinedFindings } from '../../src/questions/cases/compare/result.ts';
 
 const test = suite('output: comparison');
 
@@ -27,10 +28,8 @@ test('a cluster comparison lists pod start-up first, then the API calls that cha
     row('wavetank_pod_startup_duration_seconds', 'kind=stateless', 'p50', 1, 2),
   ].map((one) => ({ ...one, underConstants: null }));
   const findings = {
-    first: 'a',
+    ...joinedFindings('a', []),
     metrics,
-    stages: [],
-    gates: [],
     changes: metricChanges(metrics, 5),
   };
   const report = comparisonAnswer(findings, { metric: [], all: false });

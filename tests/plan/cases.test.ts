@@ -1,13 +1,15 @@
 /** Plans for clusters that a setting limits, or that the estimate cannot scale. */
+
 import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { localStudy, type Study } from '../../src/assess/study.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
-import { explainFirstRun } from '../../src/questions/cases/advise/ask.ts';
+import { firstAdvice } from '../../src/questions/cases/advise/ask.ts';
 import { readScenario } from '../../src/questions/library.ts';
 import { estimateSize } from '../../src/questions/plan/size/ask.ts';
+import { withSeeds } from '../../src/scenario/derived/seeds.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { answerText, openingText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
@@ -114,8 +116,9 @@ test('advise tries the same flag first', async () => {
       profiles: profilesByName,
       overrides: [...smaller, ...set],
     });
-  const trial = (await explainFirstRun(scenario([]).scenario!, scenario, localStudy())).trial
-    ?.remedy;
+  const read = (set: readonly string[]) => scenario(set).scenario;
+  const first = await firstAdvice({ scenario: withSeeds(read([])!, 1), read }, localStudy());
+  const trial = first.diagnosis.trial?.remedy;
   assertShape(trial?.remedies[0].real, [{ name: 'concurrent-job-syncs' }]);
 });
 

@@ -289,10 +289,12 @@ function rollout(maxSurge: string, after?: string, replications = 3): ResultSet 
 test('compare leads with the duration of a slower rollout, also with one seed', async () => {
   for (const seeds of [3, 1]) {
     const [a, b] = ['4', '2'].map((surge) => rollout(surge, undefined, seeds));
-    const {
-      compared: [compared],
-    } = await compareSettings([a, b], { gates: [], uncertainty: 0 }, {} as Study);
-    const answer = comparisonAnswer({ first: 'a', ...compared }, { metric: [], all: false });
+    const { findings: compared } = await compareSettings(
+      [a, b],
+      { gates: [], uncertainty: 0 },
+      {} as Study,
+    );
+    const answer = comparisonAnswer(compared, { metric: [], all: false });
     assertShape(compared.changes, including({ kind: 'step', load: 'roll', trend: 'worse' }));
     assert.match(answer.verdict.text, /"roll"/);
     record(answer.verdict.text);
@@ -320,10 +322,12 @@ test('compare, gate and the benchmark files use the duration of a drain fault', 
     const objects = [{ ...WEB, template: { stopsAfter } }];
     return resultsOf(clusterOf({ objects }, { horizon: '20s', replications: 3, faults: [DRAIN] }));
   });
-  const {
-    compared: [compared],
-  } = await compareSettings([fast, slow], { gates: [], uncertainty: 0 }, {} as Study);
-  const answer = comparisonAnswer({ first: 'a', ...compared }, { metric: [], all: false });
+  const { findings: compared } = await compareSettings(
+    [fast, slow],
+    { gates: [], uncertainty: 0 },
+    {} as Study,
+  );
+  const answer = comparisonAnswer(compared, { metric: [], all: false });
   assertShape(compared.changes, including({ kind: 'step', load: 'drain', trend: 'worse' }));
   record(answer.verdict.text);
   const report = checkResults(slow, { baseline: fast });

@@ -41,8 +41,8 @@ test('compareScenarios fails a gate when the disk is slower', async () => {
 });
 
 test('adviseScenario finds a change that helps a slow disk', async () => {
-  const [{ effects }] = await adviseScenario(scenario('20ms'), { uncertainty: 0, seeds: 3 });
-  assert.equal(effects[0].verdict, 'better');
+  const { goals } = await adviseScenario(scenario('20ms'), { uncertainty: 0, seeds: 3 });
+  assert.equal(goals[0].effects[0].verdict, 'better');
 });
 
 test('reviewScenario ranks faults by the time lost', async () => {

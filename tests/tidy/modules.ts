@@ -64,7 +64,6 @@ const SRC: readonly (readonly [name: string, ...uses: ('models' | 'node')[]])[] 
   ['src/assess', 'models'],
   ['src/output', 'models'],
   ['src/store', 'node'],
-  ['src/study'],
   ['src/questions', 'models'],
   ['src/sources', 'node'],
   ['src/cli', 'node'],

@@ -1,7 +1,9 @@
 /** Sends one harm for each check through every path that judges a change. */
+
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Diagnosis } from '../../src/analyze/causes/diagnosis.ts';
 import type { Change } from '../../src/analyze/verdicts/judge-sides.ts';
 import { stepSelector } from '../../src/analyze/verdicts/step-changes.ts';
 import { localStudy } from '../../src/assess/study.ts';
@@ -10,11 +12,7 @@ import { compareScenarios } from '../../src/index.ts';
 import { noColors } from '../../src/output/colors.ts';
 import { screenText } from '../../src/output/render/terminal.ts';
 import { adviceAnswer, remedyAnswer } from '../../src/questions/cases/advise/answer.ts';
-import {
-  explainFirstRun,
-  remedyHarms,
-  remedyTrialOf,
-} from '../../src/questions/cases/advise/ask.ts';
+import { firstAdvice } from '../../src/questions/cases/advise/ask.ts';
 import { adviseOn } from '../../src/questions/cases/advise/ranking.ts';
 import { readScenario } from '../../src/questions/library.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -257,7 +255,8 @@ test('advise names the harm of its best change', async () => {
     samples: 0,
     impossible: [],
     repeats: {},
-    constants: {},
+    diagnosis: {} as Diagnosis,
+    remedyHarms: [],
   };
   const goals = await advice(ETCD, tight);
   assertShape(goals[0].effects, [
@@ -266,18 +265,16 @@ test('advise names the harm of its best change', async () => {
       harms: including({ of: 'etcd', store: { full: { limit: { bytes: 25e6 } } } }),
     },
   ]);
-  record(screenText(adviceAnswer({ ...about, goals }), noColors));
+  record(screenText(adviceAnswer({ ...about, goals }, ''), noColors));
 });
 
 test('advise names the harm of the remedy that it prints first', async () => {
   const text = ETCD.replace('< 1s', '< 8ms').replace('clients: 2', 'clients: 8');
-  const parse = (overrides: readonly string[]) =>
-    parseScenario(text, { file: '', overrides, profiles: profilesByName });
-  const scenario = readScenario(text, {});
-  const diagnosis = await explainFirstRun(scenario, parse, study);
-  const harms = await remedyHarms(scenario, remedyTrialOf(diagnosis), parse, study);
-  assertShape(harms, including({ kind: 'cpu', component: 'etcd', trend: 'worse' }));
-  record(screenText(remedyAnswer(diagnosis, '', harms), noColors));
+  const read = (overrides: readonly string[]) =>
+    parseScenario(text, { file: '', overrides, profiles: profilesByName }).scenario;
+  const first = await firstAdvice({ scenario: readScenario(text, { seeds: 1 }), read }, study);
+  assertShape(first.remedyHarms, including({ kind: 'cpu', component: 'etcd', trend: 'worse' }));
+  record(screenText(remedyAnswer(first, '')!, noColors));
 });
 
 test('the wording matches its snapshot', assertSnapshot);

@@ -4,12 +4,6 @@ import type { Diagnosis } from './diagnosis.ts';
 import { inOrder, LIMITS } from './limits/limits.ts';
 
 /** The diagnoses of a scenario without and with its remedies. */
-export interface RemedyTrial {
-  readonly before: Diagnosis;
-  readonly remedies: readonly Remedy[];
-  readonly after: Diagnosis;
-}
-
 /** Whether no threshold fails and nothing else needs explaining. */
 export function isResolved({ verdict, causes }: Diagnosis): boolean {
   return verdict !== 'fail' && verdict !== 'overloaded' && causes.length === 0;

@@ -1,9 +1,9 @@
 /** The notes of the two sides of a comparison. */
+
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { PointSummary } from '../causes/diagnosis.ts';
 import { type AnswerFacts, answerFacts, variedTopics } from './answer-facts.ts';
-import { hasCode, type Note, type NoteCode } from './note.ts';
-import { joinedNotes } from './notes.ts';
+import { hasCode, type Note, type NoteCode, rankedNotes } from './note.ts';
 
 export interface SideNotes {
   /** Point 0 is the side before the change, and point 1 the side after it. */
@@ -21,7 +21,12 @@ interface NotedSide {
 const COVERED: readonly NoteCode[] = ['clock-offset', 'utilization', 'breakdown', 'daily-stalls'];
 
 export function sideNotesOf(sides: readonly NotedSide[]): SideNotes {
-  const notes = joinedNotes(sides.map((side, point) => ({ point, notes: side.notes })));
+  // The text of the worse side is kept.
+  const notes = rankedNotes(
+    sides.flatMap((side, point) =>
+      side.notes.map((note) => ({ ...note, point, weight: note.weight ?? (note.isMet ? 1 : 0) })),
+    ),
+  );
   const varied = variedTopics(sides.map(({ scenario }) => scenario));
   const points = sides.map(({ point }) => point);
   return {

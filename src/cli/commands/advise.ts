@@ -3,22 +3,14 @@
 import type { Command } from 'commander';
 import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
-import { adviceJson } from '../../output/json.ts';
 import { measureAdded } from '../../questions/cases/added-figures.ts';
 import { adviceAnswer, remedyAnswer } from '../../questions/cases/advise/answer.ts';
-import {
-  advisedCase,
-  explainFirstRun,
-  remedyHarms,
-  remedyTrialOf,
-} from '../../questions/cases/advise/ask.ts';
-import { adviseOn, candidatesOf } from '../../questions/cases/advise/ranking.ts';
-import { knownConstants } from '../../run/constants.ts';
+import { type AdviceOptions, askAdvice } from '../../questions/cases/advise/ask.ts';
+import { adviceJson } from '../../questions/cases/advise/result.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
 import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
 import type { CommandLine } from '../command-line.ts';
 import type { CommandIo } from '../io.ts';
-import { parseFile } from '../load.ts';
 import {
   detailsOption,
   examples,
@@ -31,7 +23,7 @@ import {
   withExecutor,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { loadCluster, onlyScenario, studyIn } from '../workbench/study.ts';
+import { loadCluster, onlyCase, studyIn } from '../workbench/study.ts';
 
 export interface AdviseCommandOptions extends TakesBenchmarks {
   readonly set: readonly string[];
@@ -65,48 +57,24 @@ function adviseCommand(
 ): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
     const { set, seed, seeds: replications, benchmarks } = options;
-    const source = loadCluster(file, { set, seed, replications, benchmarks }, io);
-    const { scenario, read: parse } = await advisedCase(
-      onlyScenario('advise', file, source),
-      (more, fixed = []) =>
-        parseFile(file, {
-          set: [...set, ...fixed, ...more],
-          seed,
-          replications,
-          source,
-          listsSettings: more.length === 0,
-        }),
-      study,
-    );
-    const diagnosis = await explainFirstRun(scenario, parse, study);
+    const loaded = loadCluster(file, { set, seed, replications, benchmarks }, io);
+    const asked = onlyCase('advise', file, loaded);
     const typed = io.typed();
-    const firstRun = typed.sameCluster('run', options.set).with({ seeds: 1 }).text;
-    const remedy = remedyTrialOf(diagnosis);
-    const harms = await remedyHarms(scenario, remedy, parse, study);
-    const lead = diagnosis.trial && remedyAnswer(diagnosis, firstRun, harms);
-    // The ranking takes many more runs, so the remedy is printed as soon as it is known.
-    if (lead !== undefined) io.early(lead);
-    const { possible, impossible } = candidatesOf(scenario, parse, remedy);
-    const goals = await adviseOn(scenario, possible, options.uncertainty, study);
-    const repeats = possible.map(({ change }) => [
-      change.name,
-      comparing(typed, change.set, options),
-    ]);
-    const advice = {
-      name: scenario.name,
-      command: typed.repeated(options.set).text,
-      seeds: options.seeds,
-      samples: options.uncertainty,
-      remedy,
-      goals,
-      impossible,
-      repeats: Object.fromEntries(repeats),
-      constants: knownConstants(),
+    const firstRun = typed.sameCluster('run', set).with({ seeds: 1 }).text;
+    const choices: AdviceOptions = {
+      uncertainty: options.uncertainty,
+      command: typed.repeated(set).text,
+      comparing: (more) => comparing(typed, more, options),
+      onRemedy(first) {
+        const lead = remedyAnswer(first, firstRun);
+        if (lead !== undefined) io.early(lead);
+      },
     };
+    const advice = await askAdvice(asked, choices, study);
     const json = adviceJson(advice);
     writeStudyFiles(options.out, [{ name: 'advice.json', text: json }]);
-    const added = await measureAdded(scenario, 'before any change', study);
-    return { answers: [withAddedFigures(adviceAnswer(advice, lead), added)], json: () => json };
+    const added = await measureAdded(asked.scenario, 'before any change', study);
+    return { answers: [withAddedFigures(adviceAnswer(advice, firstRun), added)], json: () => json };
   });
 }
 

@@ -6,7 +6,6 @@ import { withHorizon } from '../../assess/asked-case.ts';
 import { isDirectory } from '../../host/directory.ts';
 import { jsonText } from '../../output/json.ts';
 import { observedCsv } from '../../output/tables/observed.ts';
-import { casesOf } from '../../questions/cases/simulate.ts';
 import { clusterAnswer } from '../../questions/compare-cluster/answer.ts';
 import { compareWithCluster } from '../../questions/compare-cluster/ask.ts';
 import type { ClusterComparisonVerdict } from '../../questions/compare-cluster/result.ts';
@@ -76,7 +75,7 @@ async function runsOf(
   if (isDirectory(name)) return readResults(name, io).points[0].runs;
   const loaded = loadScenario(name, { ...options, replications: options.seeds }, io);
   if (loaded === null) return EXIT.invalidScenario;
-  const { scenario } = withHorizon(casesOf(loaded)[0], AVERAGING_S * NS_PER_S);
+  const { scenario } = withHorizon(loaded.points[0], AVERAGING_S * NS_PER_S);
   const [runs] = await withRunner(options, io, (runner) =>
     runner.simulate([scenario], loaded.name),
   );

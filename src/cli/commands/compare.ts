@@ -10,15 +10,15 @@ import { exitStatusOf } from '../../analyze/verdicts/thresholds.ts';
 import { ShownSettings } from '../../benchmarks/redaction/shown-settings.ts';
 import { UserError } from '../../host/user-error.ts';
 import { clusterText } from '../../output/cluster-lines.ts';
+import { csvText, pointsFile } from '../../output/csv-files.ts';
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
-import { comparisonJson } from '../../output/json.ts';
-import { PointRows } from '../../output/tables/points.ts';
 import { comparedVerdicts, comparisonAnswer } from '../../questions/cases/compare/answer.ts';
+import type { ComparedSets } from '../../questions/cases/compare/ask.ts';
 import { compareSettings } from '../../questions/cases/compare/ask.ts';
-import { type ComparisonFindings, comparisonFiles } from '../../questions/cases/compare/details.ts';
+import { comparisonFiles } from '../../questions/cases/compare/details.ts';
 import { readGates } from '../../questions/cases/compare/gates.ts';
-import type { Compared } from '../../questions/cases/compare/sets.ts';
-import { casesOf } from '../../questions/cases/simulate.ts';
+import { comparisonJson } from '../../questions/cases/compare/result.ts';
+import { isStored } from '../../questions/cases/sides.ts';
 import { WarmUps } from '../../questions/cases/warm-ups.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
 import { type ResultSet, summarizeSet } from '../../store/result-set.ts';
@@ -94,19 +94,6 @@ function reportSizes(sets: readonly ResultSet[], io: Io): void {
   }
 }
 
-/** `skew` adds clients that test the clock. All sides get them, or their load is its effect. */
-function withSameClients(
-  names: readonly string[],
-  { set: shared }: CompareCommandOptions,
-): string[] {
-  const hasSkew = (set: readonly string[]): boolean => set.some((one) => one.startsWith('skew='));
-  const sides = names.map(splitOverrides);
-  return sides.map(({ file, set }, i) => {
-    const isComparedWithSkew = sides.some((other) => other.file === file && hasSkew(other.set));
-    return isComparedWithSkew && !hasSkew([...shared, ...set]) ? `${names[i]}@skew=0s` : names[i];
-  });
-}
-
 async function compareCommand(
   names: readonly string[],
   options: CompareCommandOptions,
@@ -122,10 +109,10 @@ async function compareCommand(
   }
   const gates = readGates(options.gate);
   checkSelectors(options.metric);
-  const read = withSameClients(names, options).map((name) => readSetting(name, options, io));
+  const read = names.map((name) => readSetting(name, options, io));
   const settings = read.filter((setting) => setting !== null);
   if (settings.length < read.length) return EXIT.invalidScenario;
-  const stored = names.find((_, i) => 'modelRevision' in settings[i]);
+  const stored = names.find((_, i) => isStored(settings[i]));
   if (stored !== undefined && options.set.length > 0) {
     throw new UserError({
       code: 'WT8037',
@@ -145,20 +132,14 @@ async function compareCommand(
   for (const [i, { file, set }] of sides.entries()) {
     const scenarios = settings[i].points.map(({ scenario }) => scenario);
     const described = { ...options, set: [...options.set, ...set], label: labels[i] };
-    if (!('modelRevision' in settings[i])) printCluster(file, scenarios, described, io);
+    if (!isStored(settings[i])) printCluster(file, scenarios, described, io);
   }
   return studyIn(options, io, async (study) => {
-    const named = settings.map((one, i) =>
-      'modelRevision' in one
-        ? { ...one, name: labels[i] }
-        : { name: labels[i], points: casesOf(one) },
+    const named = settings.map((one, i) => ({ ...one, name: labels[i] }));
+    const compared = await compareSettings(named, { ...options, gates }, study, (open) =>
+      io.early({ soFar: () => comparisonAnswer(open, options).verdict }),
     );
-    const { sets, compared } = await compareSettings(named, { ...options, gates }, study, (open) =>
-      io.early({
-        soFar: () => comparisonAnswer(findingsOf(open.sets, open.compared), options).verdict,
-      }),
-    );
-    return tell(labels, sets, compared, { ...options, set: shown.of(options.set) }, io);
+    return tell(labels, compared, { ...options, set: shown.of(options.set) }, io);
   });
 }
 
@@ -173,33 +154,13 @@ function unmeasuredIn(sets: readonly ResultSet[]): AddedFigure[] {
 }
 
 function pointsCsv(set: ResultSet): string {
-  const rows = new PointRows(set.points);
-  for (const summary of summarizeSet(set).points) {
-    const { runs, scenario } = set.points[summary.point];
-    rows.add(summary, runs, scenario);
-  }
-  return rows.text();
-}
-
-function findingsOf(sets: readonly ResultSet[], compared: readonly Compared[]): ComparisonFindings {
-  return {
-    first: sets[0].name,
-    metrics: compared.flatMap((c) => c.metrics),
-    stages: compared.flatMap((c) => c.stages),
-    gates: compared.flatMap((c) => c.gates),
-    notes: [...new Set(compared.flatMap((c) => c.notes ?? []))],
-    sideNotes: compared.flatMap((c) => c.sideNotes ?? []),
-    diagnosis: compared.flatMap((c) => c.diagnosis ?? []),
-    steps: compared.flatMap((c) => c.steps ?? []),
-    changes: compared.flatMap((c) => c.changes ?? []),
-    figures: compared.flatMap((c) => c.figures ?? []),
-  };
+  const results = set.points.flatMap(({ runs }, point) => runs.map((run) => ({ ...run, point })));
+  return csvText(pointsFile({ summary: summarizeSet(set), results, points: set.points }));
 }
 
 async function tell(
   names: readonly string[],
-  sets: readonly ResultSet[],
-  compared: readonly Compared[],
+  { sets, findings: found }: ComparedSets,
   options: CompareCommandOptions,
   io: CommandIo,
 ): Promise<CommandOutcome> {
@@ -210,7 +171,6 @@ async function tell(
     for (const { scenario, runs } of points) warmUps.add(scenario, runs);
   }
   io.err(warmUps.text());
-  const found = findingsOf(sets, compared);
   const tables = comparisonFiles(found);
   writeStudyFiles(
     options.out,

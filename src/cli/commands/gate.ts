@@ -2,13 +2,14 @@
 
 import { createHash } from 'node:crypto';
 import { type Command, Option } from 'commander';
+import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { UserError } from '../../host/user-error.ts';
 import { githubAnnotations } from '../../questions/gate/answer/annotations.ts';
 import { type CheckReport, checkAnswer, checkMarkdown } from '../../questions/gate/answer/ci.ts';
 import { gateJson } from '../../questions/gate/answer/json.ts';
 import { type ReportFlags, reportFiles } from '../../questions/gate/answer/reports.ts';
-import { type GateQuestion, askGate, tolerancesOf } from '../../questions/gate/ask.ts';
+import { askGate, type GateQuestion, tolerancesOf } from '../../questions/gate/ask.ts';
 import type { SelectionFlags } from '../../questions/gate/clusters.ts';
 import { gateStatus } from '../../questions/gate/judge/baseline.ts';
 import type { ClusterFlags } from '../../questions/gate/layers.ts';
@@ -17,7 +18,6 @@ import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { type InputFlags, readGateInputs } from '../../sources/gate/inputs.ts';
 import { appendSummary, removeEarlierVerdicts, writeErrorReports } from '../../store/gate-files.ts';
 import { writeStudyFile } from '../../store/replaceable.ts';
-import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import { withBenchmarks } from '../benchmark/flags.ts';
 import type { CommandLine } from '../command-line.ts';
 import { reportError } from '../errors.ts';
@@ -25,7 +25,20 @@ import { judgeAsWritten, type WrittenFlags } from '../gate/as-written.ts';
 import { ErrorLog } from '../gate/error-log.ts';
 import { GateSimulation } from '../gate/simulation.ts';
 import type { CommandIo, Io } from '../io.ts';
-import { collect, detailsOption, examples, type Finish, formatOption, integerBetween, NODES_MAX, percentOf, SEEDS_MAX, seedText, setOption, withExecutor } from '../options.ts';
+import {
+  collect,
+  detailsOption,
+  examples,
+  type Finish,
+  formatOption,
+  integerBetween,
+  NODES_MAX,
+  percentOf,
+  SEEDS_MAX,
+  seedText,
+  setOption,
+  withExecutor,
+} from '../options.ts';
 import { withRendering } from '../render-options.ts';
 import type { CommandOutcome, OutputFormat, Reply } from '../reply.ts';
 import { sourceIo } from '../source-io.ts';

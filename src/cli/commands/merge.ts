@@ -2,7 +2,10 @@
 
 import type { Command } from 'commander';
 import { Interrupted } from '../../host/interrupted.ts';
-import { withDecidingCases, withEnoughTime } from '../../questions/cases/simulate.ts';
+import { plansOf } from '../../questions/cases/read.ts';
+import type { SimulatedCases } from '../../questions/cases/simulate.ts';
+import { simulateCases, storedRuns } from '../../questions/cases/simulate.ts';
+import { sweepResultOf } from '../../questions/cases/sweep.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { mergeRuns, originText, readShards, storedKeys } from '../../store/merge-shards.ts';
 import { claimResults } from '../../store/result-directory.ts';
@@ -11,9 +14,8 @@ import { type DirectoryStore, isSameOrigin, THIS_VERSION } from '../../store/run
 import { keysOf, runsHash } from '../../store/shards.ts';
 import { storeAnswer } from '../../store/stored-answer.ts';
 import { EXIT } from '../exit-codes.ts';
-import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
-import { type Loaded, plansOf } from '../load.ts';
+import type { Loaded } from '../load.ts';
 import {
   detailsOption,
   examples,
@@ -25,9 +27,9 @@ import {
 import { ProgressDisplay } from '../progress.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { withRunner } from '../runner.ts';
+import { checkFileNames, withExports } from '../workbench/case-replies.ts';
 import { loadSweep, shardCommand, sweepCommandLine } from '../workbench/sweep-plan.ts';
-import { finishSweep } from '../workbench/sweep-results.ts';
-import { checkFileNames } from './run.ts';
+import { sweepReply, writeSweep } from '../workbench/sweep-results.ts';
 
 export interface MergeCommandOptions extends ExtraOutputs {
   readonly out?: string;
@@ -35,21 +37,14 @@ export interface MergeCommandOptions extends ExtraOutputs {
 }
 
 /** Shards run the scenario as it is written. This makes the runs that its verdict needs besides. */
-function decided(loaded: Loaded, store: DirectoryStore, io: Io): Promise<Loaded> {
-  return withRunner(
-    { store, antithetic: loaded.antithetic, writesFirst: true },
-    io,
-    async (runner) => {
-      const cases = await withDecidingCases(await withEnoughTime(loaded, runner), runner, true);
-      if (cases === null) throw new Interrupted();
-      const ran = await runner.execute(plansOf(cases), {
-        label: loaded.name,
-        onResult: () => undefined,
-      });
-      if (ran.interrupted) throw new Interrupted();
-      return cases;
-    },
+async function decided(loaded: Loaded, store: DirectoryStore, io: Io): Promise<SimulatedCases> {
+  const options = { store, antithetic: loaded.antithetic, writesFirst: true };
+  const simulated = await withRunner(options, io, (runner) =>
+    simulateCases(loaded, { store, hasAllSeeds: true }, runner),
   );
+  if (simulated.failure !== null) throw simulated.failure;
+  if (simulated.interrupted) throw new Interrupted();
+  return simulated;
 }
 
 async function mergeCommand(
@@ -77,13 +72,15 @@ async function mergeCommand(
     const command = sweepCommandLine(first.file, first.plan).text;
     // Runs of another version, or of a benchmark with redacted values, cannot be continued.
     const canSimulate = runsHash(keysOf(plansOf(loaded))) === runsHash(keys);
-    const cases = canSimulate ? { loaded: await decided(loaded, store, io) } : { loaded, keys };
-    const given = { ...cases, folder, store, command, interrupted: false };
-    const wallMs = progress.elapsedMs();
-    const { summary, replyTo } = finishSweep({ ...given, files: options.files, wallMs }, io);
-    storeAnswer(folder, summary);
-    const reply = replyTo(summary);
-    return await withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));
+    const cases = canSimulate
+      ? await decided(loaded, store, io)
+      : { asked: loaded, runsOf: storedRuns(loaded, store, keys), interrupted: false };
+    const result = sweepResultOf(cases, { ...store.origin, command });
+    const volatile = { wallSeconds: progress.elapsedMs() / 1000, executor: '' };
+    const files = writeSweep(result, loaded, { ...options, folder }, volatile);
+    io.err(result.warmUps.text());
+    storeAnswer(folder, result.summary);
+    return await withExports(sweepReply(result, folder, files), folder, options, io);
   } finally {
     progress.stop();
     unlock();

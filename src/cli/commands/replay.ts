@@ -3,6 +3,7 @@
  */
 
 import { type Command, InvalidArgumentError } from 'commander';
+import { changedCase } from '../../assess/asked-case.ts';
 import type { Trace } from '../../import/replay/types.ts';
 import { replayAnswer } from '../../questions/replay/answer.ts';
 import {
@@ -12,17 +13,15 @@ import {
   scenarioWith,
 } from '../../questions/replay/ask.ts';
 import { replayOutcome } from '../../questions/replay/result.ts';
-import { knownConstants } from '../../run/constants.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { readTraceFiles } from '../../sources/trace.ts';
-import { printProblems } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { type Loaded, loadScenario } from '../load.ts';
 import { durationNs, examples, type Finish, factorUpTo, placesOf } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { sourceIo } from '../source-io.ts';
-import { checkFileNames, type RunCommandOptions, runLoaded, withRunOptions } from './run.ts';
+import { checkFileNames } from '../workbench/case-replies.ts';
+import { type RunCommandOptions, runLoaded, withRunOptions } from './run.ts';
 
 export interface ReplayCommandOptions extends RunCommandOptions {
   readonly nodes?: string;
@@ -64,34 +63,17 @@ async function replayCommand(
 
 /** Loads the --scenario file, or else a small default cluster. */
 function load(options: ReplayCommandOptions, io: Io): Loaded | null {
-  if (options.scenario !== undefined)
-    return loadScenario(options.scenario, { ...options, replications: options.seeds }, io);
-  const { scenario, problems } = parseScenario(DEFAULT_SCENARIO, {
-    file: 'the replay scenario',
-    overrides: options.set,
-    seed: options.seed,
-    replications: options.seeds,
-    constants: knownConstants(),
-  });
-  if (scenario === null) {
-    printProblems(problems, io);
-    return null;
-  }
-  const { name, description } = scenario;
-  const source = { text: DEFAULT_SCENARIO, files: {}, profiles: [] };
-  return { name, description, points: [{ scenario }], experiment: null, ...source };
+  const seeded = { ...options, replications: options.seeds };
+  if (options.scenario !== undefined) return loadScenario(options.scenario, seeded, io);
+  const source = { text: DEFAULT_SCENARIO, files: {} };
+  return loadScenario('the replay scenario', { ...seeded, source }, io);
 }
 
 function withTrace(loaded: Loaded, trace: Trace): Loaded {
-  const points = loaded.points.map((point) => ({
-    ...point,
-    scenario: scenarioWith(point.scenario, trace),
-  }));
-  const variant: Loaded['variant'] = (point, set) => {
-    const changed = loaded.variant?.(point, set);
-    return changed ? scenarioWith(changed, trace) : null;
-  };
-  return { ...loaded, points, variant };
+  const points = loaded.points.map((point) =>
+    changedCase(point, (scenario) => scenarioWith(scenario, trace)),
+  );
+  return { ...loaded, points };
 }
 
 /** Parses a range such as '1h..2h' into ns. Either end may be omitted. */

@@ -3,7 +3,6 @@
 import { type Command, Option } from 'commander';
 import { ROLL_STRATEGIES, type RollStrategy } from '../../analyze/drills/drills.ts';
 import { exitStatusOf } from '../../analyze/verdicts/thresholds.ts';
-import type { AskedCase } from '../../assess/asked-case.ts';
 import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { caseText } from '../../output/drills/case-text.ts';
@@ -19,7 +18,6 @@ import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
 import type { CommandLine } from '../command-line.ts';
 import type { CommandIo } from '../io.ts';
-import { parseFile } from '../load.ts';
 import {
   detailsOption,
   durationNs,
@@ -33,7 +31,7 @@ import {
   withExecutor,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { loadCluster, onlyScenario, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
+import { loadCluster, onlyCase, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
 export interface ReviewCommandOptions extends WorkbenchOptions, TakesBenchmarks {
   readonly set: readonly string[];
@@ -85,10 +83,8 @@ function reviewCommand(
     const { set, seed, recoveryTimeNs, roll, benchmarks, out } = options;
     const isBundled = benchmarks?.bundledText(file) !== undefined;
     const source = loadCluster(file, { set, seed, benchmarks }, io);
-    const scenario = onlyScenario('review', file, source);
+    const { scenario, read } = onlyCase('review', file, source);
     printCluster(file, [scenario], options, io);
-    const read: AskedCase['read'] = (more, fixed = []) =>
-      parseFile(file, { set: [...set, ...fixed, ...more], seed, source }).scenario;
     const { scope = isBundled ? 'drills' : 'all' } = options;
     const onDrills = (drills: readonly ReviewedDrill[]): void => {
       const verdict = drillVerdict(drills);

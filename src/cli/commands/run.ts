@@ -1,43 +1,44 @@
 /** `wavetank run`: simulate, write CSV, print a summary; the exit code is the verdict. */
 
 import { type Command, Option } from 'commander';
-import { clusterSize } from '../../analyze/cluster/cluster-size.ts';
-import type { Summary } from '../../analyze/notes/notes.ts';
-import { sortRuns, summarize } from '../../analyze/summary.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { memoryStore } from '../../executor/stored.ts';
 import { UserError } from '../../host/user-error.ts';
-import { clusterText } from '../../output/cluster-lines.ts';
-import { runsCsv, tables } from '../../output/csv-files.ts';
+import { runsCsv } from '../../output/csv-files.ts';
 import { renderJson } from '../../output/json.ts';
-import { type RunAnswerOptions, type RunRemarks, runAnswer } from '../../output/run-answer.ts';
-import type { OutputInput } from '../../output/tables/shared.ts';
-import { asksForAvailability, runAvailability } from '../../questions/cases/availability/ask.ts';
-import { withReruns } from '../../questions/cases/explain.ts';
-import { FirstRuns } from '../../questions/cases/first-runs.ts';
-import { type UntilOptions, untilDecided, withAutoDecided } from '../../questions/cases/seeds.ts';
-import { withDecidingCases, withEnoughTime } from '../../questions/cases/simulate.ts';
+import { runAnswer } from '../../output/run-answer.ts';
+import { conclusionOf, precisionText, remarksOf } from '../../questions/cases/answer.ts';
+import { availabilityAnswer, availabilityCsv } from '../../questions/cases/availability/answer.ts';
+import { askAvailability, asksForAvailability } from '../../questions/cases/availability/ask.ts';
+import { explained } from '../../questions/cases/explain.ts';
+import { plansOf } from '../../questions/cases/read.ts';
+import { resultOf, tableInput } from '../../questions/cases/result.ts';
+import type { UntilOptions } from '../../questions/cases/seeds.ts';
+import { simulateCases } from '../../questions/cases/simulate.ts';
 import type { QueueName } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
-import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { type ExtraOutputs, wantsExtraOutputs } from '../../store/exports/export-kinds.ts';
-import { claimResults, tellReplaced, writeResults } from '../../store/result-directory.ts';
 import {
+  claimResults,
+  replaceResults,
+  tellReplaced,
+  writeResults,
+} from '../../store/result-directory.ts';
+import {
+  chosenFiles,
   defaultFolder,
   MINIMAL_FILES,
   outputFiles,
   printedConfig,
+  withManifest,
 } from '../../store/result-files.ts';
 import { DirectoryStore } from '../../store/run-store.ts';
 import { storeAnswer } from '../../store/stored-answer.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
-import { conclusionOf } from '../conclusion.ts';
-import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
-import { withExtras } from '../extra-outputs.ts';
 import type { CommandIo, Io } from '../io.ts';
-import { type Loaded, loadScenario, plansOf } from '../load.ts';
+import { type Loaded, loadScenario } from '../load.ts';
 import {
   antitheticOption,
   detailsOption,
@@ -56,9 +57,10 @@ import {
 } from '../options.ts';
 import type { CommandOutcome, OutputFormat, Reply } from '../reply.ts';
 import { type Runner, withRunner } from '../runner.ts';
+import { checkFileNames, earlyVerdicts, withExports } from '../workbench/case-replies.ts';
 
 /** After a run of this wall time, writing the results takes seconds, so a message is printed. */
-const LONG_RUN_MS = 10_000;
+const LONG_RUN_S = 10;
 
 export interface RunCommandOptions extends TakesBenchmarks, UntilOptions, TryOptions, ExtraOutputs {
   readonly set: readonly string[];
@@ -95,114 +97,79 @@ function withoutFile(io: Io): number {
   return EXIT.usage;
 }
 
-/** Validates --files before the simulation, so that a typo does not lose the results. */
-export function checkFileNames(names: readonly string[]): void {
-  const known = tables.map((table) => table.file.replace(/\.csv$/, ''));
-  const unknown = names.find((name) => !known.includes(name));
-  if (unknown === undefined) return;
-  throw new UserError({
-    code: 'WT8021',
-    message: `--files: there is no CSV file ${unknown}`,
-    path: '',
-    hint: `valid names: ${known.join(', ')}`,
-  });
-}
-
-/** After Ctrl-C or a crash, the results are those of the scenario as it is written. */
-async function executeCases(
-  given: Loaded,
-  options: RunCommandOptions,
-  runner: Runner,
-  io: CommandIo,
-): Promise<{ loaded: Loaded; executed: Executed }> {
-  const startMs = io.nowMs();
-  const lasting = await withEnoughTime(given, runner);
-  const firstRuns = new FirstRuns(lasting, io);
-  const how = { label: given.name, keepGoing: true };
-  const seeded = await withAutoDecided(lasting, runner, { ...options, firstRuns });
-  const first = await runner.execute(plansOf(seeded, { queue: options.queue }), {
-    ...how,
-    firstRuns,
-  });
-  if (first.interrupted || first.failure !== null) return { loaded: seeded, executed: first };
-  const decided = await withDecidingCases(lasting, runner, options.minimal);
-  if (decided === null) return { loaded: seeded, executed: { ...first, interrupted: true } };
-  const loaded = options.until
-    ? (await untilDecided(decided, options.until, options, runner, io)).loaded
-    : decided;
-  const executed = await runner.execute(plansOf(loaded, options), how);
-  return { loaded, executed: { ...executed, wallMs: io.nowMs() - startMs } };
+interface RunJob {
+  readonly loaded: Loaded;
+  readonly folder: string;
+  /** It reproduces the run. */
+  readonly command: string;
+  readonly options: RunCommandOptions;
 }
 
 async function simulate(
-  given: Loaded,
-  folder: string,
-  command: string,
-  options: RunCommandOptions,
+  { loaded, folder, command, options }: RunJob,
   runner: Runner,
   io: CommandIo,
 ): Promise<RunReply> {
-  const { loaded, executed } = await executeCases(given, options, runner, io);
-  const { failure } = executed;
-  if (failure !== null && executed.results.length === 0) throw failure;
-  if (executed.results.length === 0) {
+  const choices = { ...options, ...earlyVerdicts(io), hasAllSeeds: options.minimal };
+  const simulated = await simulateCases(loaded, choices, runner);
+  const { asked, runsOf, failure, interrupted } = simulated;
+  const results = asked.points.flatMap((_, point) => runsOf(point));
+  if (failure !== null && results.length === 0) throw failure;
+  if (results.length === 0) {
     io.err('wavetank: interrupted before anything was measured; nothing was written\n');
     return { code: EXIT.interrupted };
   }
-  if (executed.wallMs > LONG_RUN_MS) io.err(`${given.name}: writing results to ${folder}\n`);
-  const results = sortRuns(executed.results);
-  const { name, description, profiles, points } = loaded;
-  const whole = summarize(results, points, {
-    version: VERSION,
-    modelRevision: MODEL_REVISION,
-    command,
-    name,
-    description,
-    profiles,
-  });
-  // Mark the summary as interrupted if runs are missing, even if the others are complete.
-  const summary = executed.interrupted ? { ...whole, interrupted: true } : whole;
-  const input: OutputInput = { summary, results, points };
-  const files = outputFiles(input, loaded, executed, fileNamesOf(options), !options.minimal);
+  io.err(precisionText(simulated, options.until));
+  const { volatile } = runner;
+  if (volatile.wallSeconds > LONG_RUN_S) io.err(`${loaded.name}: writing results to ${folder}\n`);
+  const found = resultOf(simulated, { command });
+  const input = { ...tableInput(found), results };
+  const files = outputFiles(input, loaded.files, volatile, fileNamesOf(options), !options.minimal);
   const keepsRuns = options.files === undefined || options.minimal || wantsExtraOutputs(options);
   writeResults(folder, files, keepsRuns ? results : []);
-  const runsOf = (point: number) => results.filter((run) => run.point === point);
-  const tried = failure
-    ? summary
-    : await withReruns({ loaded, summary, runsOf }, options, runner, io);
-  const remarks = remarksOf(summary, loaded);
-  storeAnswer(folder, tried, remarks);
-  const written = { folder, files: files.map(({ name }) => name), ...remarks };
-  const reply = runReply({ ...input, summary: tried }, written);
-  if (failure !== null) return { ...reply, results, failure };
-  if (executed.interrupted) {
+  const { summary } = await explained(found, choices, runner);
+  const remarks = remarksOf(found);
+  storeAnswer(folder, summary, remarks);
+  const reply = {
+    code: summary.exitStatus,
+    answers: [runAnswer(summary, { folder, files: files.map(({ name }) => name), ...remarks })],
+    json: () => renderJson(summary),
+    csv: () => runsCsv(input),
+    results,
+  };
+  if (failure !== null) return { ...reply, failure };
+  if (interrupted) {
     const cut = results.filter((result) => result.interrupted).length;
-    const count = `${results.length - cut} of ${plansOf(loaded).length} runs complete, ${cut} partial`;
+    const count = `${results.length - cut} of ${plansOf(asked).length} runs complete, ${cut} partial`;
     io.err(`wavetank: interrupted with ${count}; partial results were written to ${folder}\n`);
-    return { ...reply, results, code: EXIT.interrupted };
+    return { ...reply, code: EXIT.interrupted };
   }
   if (options.verify)
     io.err('wavetank: verified: every run was repeated and the digests are equal\n');
-  const exported = await withExtras(reply, options, ({ exportRuns }) =>
-    exportRuns(folder, options, io),
-  );
-  return { ...exported, results };
+  return withExports(reply, folder, options, io);
 }
 
-function remarksOf(summary: Summary, loaded: Loaded): RunRemarks {
-  const size = loaded.points.length === 1 ? clusterSize(loaded.points[0].scenario) : undefined;
-  const cluster = size && size.grow !== 1 ? clusterText(size) : undefined;
-  return { cluster, conclusion: conclusionOf(summary, loaded) };
-}
-
-function runReply(input: OutputInput, options: RunAnswerOptions): Reply {
-  const { summary } = input;
-  return {
-    code: summary.exitStatus,
-    answers: [runAnswer(summary, options)],
-    json: () => renderJson(summary),
-    csv: () => runsCsv(input),
-  };
+async function simulateAvailability(
+  { loaded, folder, command, options }: RunJob,
+  runner: Runner,
+  io: Io,
+): Promise<Reply> {
+  const result = await askAvailability(loaded, command, runner);
+  if (result === null) {
+    io.err('wavetank: interrupted before the first period finished; nothing was written\n');
+    return { code: EXIT.interrupted };
+  }
+  const { report, summary, periodCount } = result;
+  const { interrupted, exitStatus } = summary;
+  const names = fileNamesOf(options, 'availability-estimates');
+  const files = chosenFiles(availabilityCsv(report), names);
+  replaceResults(folder, withManifest(files, summary, loaded, runner.volatile));
+  const about = { interrupted, conclusion: conclusionOf(summary, loaded), files: folder, command };
+  const reply = { answers: [availabilityAnswer(report, about)], isDetailed: true };
+  if (!interrupted) return { ...reply, code: exitStatus };
+  const count = `${report.periods.length} of ${periodCount} periods`;
+  io.err(`wavetank: interrupted after ${count}; partial results were written to ${folder}\n`);
+  return { ...reply, code: EXIT.interrupted };
 }
 
 async function runCommand(
@@ -255,14 +222,15 @@ export async function runLoaded(
   const folder = options.out ?? defaultFolder(loaded.name);
   const unlock = await claimResults(folder, 'run', options);
   if (options.out === undefined) tellReplaced(folder, loaded, io);
-  if (asksForAvailability(loaded)) {
-    const job = { loaded, folder, command, files: fileNamesOf(options, 'availability-estimates') };
-    return withRunner(options, io, (runner) => runAvailability(job, runner, io)).finally(unlock);
-  }
+  const job = { loaded, folder, command, options };
+  if (asksForAvailability(loaded))
+    return withRunner(options, io, (runner) => simulateAvailability(job, runner, io)).finally(
+      unlock,
+    );
   // Store the runs that decide the number of seeds, so that they are not simulated twice.
   const store = options.until ? new DirectoryStore(folder) : memoryStore();
   return withRunner({ ...options, store, writesFirst: true }, io, (runner) =>
-    simulate(loaded, folder, command, options, runner, io),
+    simulate(job, runner, io),
   ).finally(unlock);
 }
 

@@ -1,14 +1,18 @@
 /** `wavetank sweep`: runs a grid or sample of axis values. Finished runs are stored and reused. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { Executed } from '../../assess/study.ts';
 import { ShownSettings } from '../../benchmarks/redaction/shown-settings.ts';
 import { storedText } from '../../benchmarks/redaction/stored-text.ts';
 import { killable } from '../../host/signals.ts';
 import { span } from '../../output/answer.ts';
-import { withReruns } from '../../questions/cases/explain.ts';
-import { FirstRuns } from '../../questions/cases/first-runs.ts';
-import { type UntilOptions, untilDecided, withAutoDecided } from '../../questions/cases/seeds.ts';
-import { withDecidingCases, withEnoughTime } from '../../questions/cases/simulate.ts';
+import { precisionText } from '../../questions/cases/answer.ts';
+import { explained } from '../../questions/cases/explain.ts';
+import { plansOf } from '../../questions/cases/read.ts';
+import type { UntilOptions } from '../../questions/cases/seeds.ts';
+import { simulateCases } from '../../questions/cases/simulate.ts';
+import type { SweepResult } from '../../questions/cases/sweep.ts';
+import { sweepResultOf } from '../../questions/cases/sweep.ts';
 import { withoutUnreadValues } from '../../scenario/resolve/unread-values.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { claimResults, tellReplaced } from '../../store/result-directory.ts';
@@ -25,11 +29,9 @@ import {
 import { storeAnswer } from '../../store/stored-answer.ts';
 import { withBenchmarks } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
-import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
-import { withExtras } from '../extra-outputs.ts';
 import type { CommandIo, Io } from '../io.ts';
-import { type Loaded, plansOf } from '../load.ts';
+import type { Loaded } from '../load.ts';
 import {
   antitheticOption,
   collect,
@@ -50,9 +52,9 @@ import {
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { type Runner, withRunner } from '../runner.ts';
+import { checkFileNames, earlyVerdicts, withExports } from '../workbench/case-replies.ts';
 import { loadSweep, type SweepPlan, sweepCommandLine } from '../workbench/sweep-plan.ts';
-import { finishSweep } from '../workbench/sweep-results.ts';
-import { checkFileNames } from './run.ts';
+import { sweepReply, writeSweep } from '../workbench/sweep-results.ts';
 
 export interface SweepCommandOptions extends SweepPlan, UntilOptions, TryOptions, ExtraOutputs {
   readonly out?: string;
@@ -64,8 +66,6 @@ export interface SweepCommandOptions extends SweepPlan, UntilOptions, TryOptions
 }
 
 const MANY_RUNS = 200;
-/** The store has the results, so none is kept in memory. */
-const STREAMED = { keepGoing: true, onResult: (): void => undefined };
 
 interface Job {
   readonly file: string;
@@ -77,7 +77,7 @@ interface Job {
   readonly runner: Runner;
 }
 
-function tellInterrupted({ finished }: Executed, runs: number, io: Io): number {
+function tellInterrupted({ finished }: Pick<Executed, 'finished'>, runs: number, io: Io): number {
   if (finished === 0) {
     io.err('wavetank: interrupted before any run finished; nothing was written\n');
     return EXIT.interrupted;
@@ -92,46 +92,38 @@ function tellReused(reused: number, runs: number, io: Io): void {
 }
 
 async function simulate(
-  { file, loaded: asked, shown, folder, options, store, runner }: Job,
+  { file, loaded, shown, folder, options, store, runner }: Job,
   io: CommandIo,
 ): Promise<CommandOutcome> {
   const earlier = new Set(store.keys());
-  const lasting = await withEnoughTime(asked, runner);
-  const firstRuns = new FirstRuns(lasting, io);
-  const seeded = await withAutoDecided(lasting, runner, { firstRuns });
-  const plans = plansOf(seeded);
-  const ran = await runner.execute(plans, { ...STREAMED, label: asked.name, firstRuns });
-  if (ran.interrupted && ran.finished === 0 && ran.failure === null) {
-    return tellInterrupted(ran, plans.length, io);
-  }
-  const isWhole = !ran.interrupted && ran.failure === null;
-  const decided = isWhole ? await withDecidingCases(lasting, runner) : null;
-  const { loaded, interrupted } =
-    decided && options.until
-      ? await untilDecided(decided, options.until, options, runner, io)
-      : {
-          loaded: decided ?? seeded,
-          interrupted: ran.interrupted || (isWhole && decided === null),
-        };
+  const choices = { ...options, ...earlyVerdicts(io), store, try: options.try ?? false };
+  const simulated = await simulateCases(loaded, choices, runner);
+  const { plans, interrupted, finished, failure } = simulated;
+  if (interrupted && finished === 0 && failure === null)
+    return tellInterrupted(simulated, plans.length, io);
+  io.err(precisionText(simulated, options.until));
   // The runs that decided the number of seeds were stored just now.
-  const reused = Math.min(ran.reused, keysOf(plans).filter((key) => earlier.has(key)).length);
+  const reused = Math.min(simulated.reused, keysOf(plans).filter((key) => earlier.has(key)).length);
   tellReused(reused, plans.length, io);
   // `merge` builds the same command from its shards, so that the files are equal.
   const command = sweepCommandLine(file, { ...options, set: shown.of(options.set) }).with({
     until: options.until?.text,
     'seeds-max': options.until && options.seedsMax,
   }).text;
-  const given = { loaded, folder, store, command, interrupted };
-  const finish = () => finishSweep({ ...given, files: options.files, wallMs: ran.wallMs }, io);
+  const write = (): [SweepResult, string[]] => {
+    const result = sweepResultOf(simulated, { command });
+    return [result, writeSweep(result, loaded, { ...options, folder }, runner.volatile)];
+  };
   // The runs are stored, so nothing is lost if a signal ends the writing of large tables.
-  const written = plans.length > MANY_RUNS && !runner.isInterrupted ? killable(finish) : finish();
-  const trying = { try: options.try ?? false };
-  const summary = await withReruns({ ...written, loaded }, trying, runner, io);
+  const [found, files] =
+    plans.length > MANY_RUNS && !runner.isInterrupted ? killable(write) : write();
+  io.err(found.warmUps.text());
+  const { summary } = await explained(found, choices, runner);
   storeAnswer(folder, summary);
-  const reply = { ...written.replyTo(summary), reusedRuns: reused };
-  if (ran.failure !== null) return { ...reply, failure: ran.failure };
-  if (interrupted) return { ...reply, code: tellInterrupted(ran, plans.length, io) };
-  return withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));
+  const reply = { ...sweepReply({ ...found, summary }, folder, files), reusedRuns: reused };
+  if (failure !== null) return { ...reply, failure };
+  if (interrupted) return { ...reply, code: tellInterrupted(simulated, plans.length, io) };
+  return withExports(reply, folder, options, io);
 }
 
 async function simulateShard(job: Job, shard: Shard, io: Io): Promise<CommandOutcome> {
@@ -150,7 +142,8 @@ async function simulateShard(job: Job, shard: Shard, io: Io): Promise<CommandOut
   const plan = { set: shown.of(set), seeds, seed, antithetic, sample, quick, nodes };
   writeShardFile(folder, { shard, runs: runsHash(keys), file, plan, source });
   const label = `${loaded.name} ${shard.index}/${shard.count}`;
-  const ran = await runner.execute(plans, { ...STREAMED, label });
+  // The store has the results, so none is kept in memory.
+  const ran = await runner.execute(plans, { label, keepGoing: true, onResult: () => undefined });
   tellReused(ran.reused, plans.length, io);
   if (ran.failure !== null) throw ran.failure;
   if (ran.interrupted) return tellInterrupted(ran, plans.length, io);

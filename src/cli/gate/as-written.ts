@@ -2,14 +2,11 @@
 
 import { isAntitheticSeed } from '../../../engine/core/index.ts';
 import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
-import type { AskedCase } from '../../assess/asked-case.ts';
 import { explainPoints } from '../../assess/conditions/compaction.ts';
-import { decidingSides } from '../../assess/deciding-case.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
-import { simulatedSet } from '../../questions/cases/compare/ask.ts';
+import { type AskedSide, decidedSides, simulatedSet } from '../../questions/cases/sides.ts';
 import { addedOfSides } from '../../questions/gate/added-figures.ts';
 import type { CheckReport } from '../../questions/gate/answer/ci.ts';
-import type { ScenarioSide } from '../../questions/gate/inputs.ts';
 import {
   checkResults,
   failuresUnderConditions,
@@ -18,7 +15,6 @@ import {
 import { MODEL_REVISION } from '../../run/version.ts';
 import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import { withSeeds } from '../../scenario/derived/seeds.ts';
-import { expandExperiment } from '../../scenario/experiments/experiment.ts';
 import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { Benchmarks } from '../../sources/benchmark/compose.ts';
 import type { Side } from '../../sources/gate/sides.ts';
@@ -40,53 +36,19 @@ export interface WrittenFlags
   readonly rerun: boolean;
 }
 
-type ReadSide =
-  | ResultSet
-  | (Pick<ResultSet, 'name' | 'command'> & { readonly points: AskedCase[] });
-
-function casesOf(side: ScenarioSide, flags: WrittenFlags, simulation: GateSimulation): AskedCase[] {
-  const { text, name } = side;
-  const { scenario, experiment, problems } = simulation.parse(text, name, [side]);
-  if (problems.length > 0) throw new InvalidScenario(problems);
-  const written = experiment ? expandExperiment(experiment) : [{ axes: {}, scenario: scenario! }];
-  return written.map(({ axes, scenario }, index) => ({
-    axes,
-    scenario: withSeeds(scenario, flags.seeds),
-    read: (set, fixed = []) => simulation.parsePoint(side, index, [...fixed, ...set]),
-  }));
-}
-
-function readSide(side: Side, flags: WrittenFlags, simulation: GateSimulation, io: Io): ReadSide {
+function readSide(side: Side, flags: WrittenFlags, simulation: GateSimulation, io: Io): AskedSide {
   if (side.kind !== 'scenario') return readResults(side.name, io);
   const { seeds, seed, benchmarks } = flags;
-  const cases = casesOf(side, flags, simulation);
+  const points = simulation
+    .casesIn(side)
+    .map((one) => ({ ...one, scenario: withSeeds(one.scenario, seeds) }));
   const command = CommandLine.of('run', [side.name], {
     ...(side.variables && benchmarks?.clusterFlags),
-    set: shownOptions(flags, cases).set,
+    set: shownOptions(flags, points).set,
     seed,
-    replications: seeds,
+    seeds,
   }).text;
-  return { name: side.name, points: cases, command };
-}
-
-/** Simulates the cases that decide, for scenarios. All of them run equally long. */
-async function resultsOf(
-  sides: readonly ReadSide[],
-  simulation: GateSimulation,
-): Promise<ResultSet[]> {
-  const asked = sides.map((side) => ('modelRevision' in side ? [] : side.points));
-  const decided = await decidingSides(asked, simulation);
-  const sets: ResultSet[] = [];
-  for (const [i, side] of sides.entries()) {
-    const { name, command } = side;
-    const isStored = 'modelRevision' in side;
-    sets.push(
-      isStored
-        ? side
-        : { ...(await simulatedSet({ name, points: decided[i] }, simulation)), command },
-    );
-  }
-  return sets;
+  return { name: side.name, points, command };
 }
 
 /** The baseline as this model simulates it, or the reason why it cannot be compared. */
@@ -137,7 +99,10 @@ export async function judgeAsWritten(
   const thresholds = thresholdsOf(flags.thresholds, io);
   const sides = typeof base === 'object' ? [head, base] : [head];
   const read = sides.map((side) => readSide(side, flags, simulation, io));
-  const [set, other] = await resultsOf(read, simulation);
+  const sets: ResultSet[] = [];
+  for (const side of await decidedSides(read, simulation))
+    sets.push(await simulatedSet(side, simulation));
+  const [set, other] = sets;
   const earlier = typeof base === 'object' ? other : base;
   const isSet = typeof earlier === 'object';
   const baseline = isSet ? await comparable(earlier, set, flags, simulation, io) : earlier;

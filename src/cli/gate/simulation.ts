@@ -5,8 +5,7 @@ import type { RerunPlan, Study } from '../../assess/study.ts';
 import { tuneCompiler } from '../../executor/compiler-flags.ts';
 import { isBrief, needsNoThread } from '../../executor/short-runs.ts';
 import { memoryStore } from '../../executor/stored.ts';
-import type { ScenarioFlags } from '../../questions/gate/scenarios.ts';
-import { GateScenarios } from '../../questions/gate/scenarios.ts';
+import { GateScenarios, type ScenarioFlags } from '../../questions/gate/scenarios.ts';
 import type { RunResult } from '../../run/result.ts';
 import { writeSides } from '../../store/gate-files.ts';
 import { claimResults } from '../../store/result-directory.ts';
@@ -25,7 +24,6 @@ const BRIEF_RUNS_MAX = 4;
 export class GateSimulation extends GateScenarios implements Study {
   readonly #flags: SimulationFlags;
   readonly #io: Io;
-  readonly #startMs: number;
   readonly #runKeys = new Set<string>();
   /** Ctrl-C is caught only from the first run on, so that it can end a wait for standard input. */
   #runner: Runner | undefined;
@@ -35,7 +33,6 @@ export class GateSimulation extends GateScenarios implements Study {
     super(flags);
     this.#flags = flags;
     this.#io = io;
-    this.#startMs = io.nowMs();
     tuneCompiler('brief');
   }
 
@@ -66,9 +63,8 @@ export class GateSimulation extends GateScenarios implements Study {
   async write(points: ResultSet['points'], baseline: ResultSet['points'], command: string) {
     const { out } = this.#flags;
     if (out === undefined) return;
-    const executor = this.#runner?.executorName ?? '';
-    const executed = { executor, wallMs: this.#io.nowMs() - this.#startMs };
-    writeSides(out, { points, baseline, command, files: this.files }, executed);
+    const volatile = this.#runner?.volatile ?? { wallSeconds: 0, executor: '' };
+    writeSides(out, { points, baseline, command, files: this.files }, volatile);
   }
 
   async close(): Promise<void> {

@@ -4,6 +4,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { ReadScenario, Study } from '../../assess/study.ts';
 import { Interrupted } from '../../host/interrupted.ts';
 import { UserError } from '../../host/user-error.ts';
+import type { ReadCase } from '../../questions/cases/read.ts';
 import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { lockDirectory } from '../../store/directory-lock.ts';
 import { checkExports } from '../../store/exports/check-exports.ts';
@@ -41,7 +42,7 @@ export async function studyIn(
 export function loadOne(command: string, file: string, options: LoadOptions, io: Io): Scenario {
   const loaded = loadScenario(file, options, io);
   if (loaded === null) throw new InvalidScenario();
-  return onlyScenario(command, file, loaded);
+  return onlyCase(command, file, loaded).scenario;
 }
 
 /** Reads a file or a bundled cluster. Without --nodes, a file that runs a benchmark is refused. */
@@ -53,8 +54,8 @@ export function loadCluster(file: string, { benchmarks, ...options }: LoadOption
 }
 
 /** Refuses an experiment. */
-export function onlyScenario(command: string, file: string, loaded: Loaded): Scenario {
-  if (loaded.experiment === null) return loaded.points[0].scenario;
+export function onlyCase(command: string, file: string, loaded: Loaded): ReadCase {
+  if (loaded.experiment === null) return loaded.points[0];
   const message = `'${file}' is an experiment, but ${command} needs a scenario`;
   throw new UserError({
     code: 'WT8042',

@@ -40,7 +40,7 @@ function filesOfRun(
 /** The first run's files have the tool's names. Those of the others start with their numbers. */
 export function benchmarkFiles({ results, points, summary }: OutputInput): BenchmarkFile[] {
   const taken = new Set(['manifest.json']);
-  return results.flatMap((run, index) => {
+  return [...results].flatMap((run, index) => {
     const prefix = index === 0 ? '' : `point${run.point}-run${run.replication}-`;
     return filesOfRun(run, points[run.point].scenario, summary.version).map(([given, text]) => {
       // The names of jobs and measurements are the user's text.

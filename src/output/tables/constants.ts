@@ -35,10 +35,10 @@ export const constantsTable: ResultTable<Row> = {
 };
 
 export function* constantsRows(input: OutputInput): Generator<Row> {
-  // All replications of a point use the same constants, so read only the first.
-  const ofPoints = input.results.filter((run) => run.replication === 0);
   const byName = new Map<string, Row[]>();
-  for (const run of ofPoints) {
+  for (const run of input.results) {
+    // All replications of a point use the same constants.
+    if (run.replication > 0) continue;
     const overrides = input.points[run.point].scenario.constants;
     for (const constant of run.constants) {
       const rows = byName.get(constant.name) ?? [];

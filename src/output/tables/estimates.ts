@@ -3,8 +3,15 @@
 import type { MetricSummary } from '../../analyze/figures/measured.ts';
 import type { FigureName } from '../../analyze/runs/metric-row.ts';
 import type { Estimate } from '../../analyze/statistics/estimate.ts';
+import { summarizeMetrics } from '../../analyze/summary.ts';
 import { column, type ResultTable } from '../csv.ts';
-import { axesText, type OutputInput, type PointRowKey, pointColumns } from './shared.ts';
+import {
+  axesText,
+  type OutputInput,
+  type PointRowKey,
+  pointColumns,
+  pointsWithRuns,
+} from './shared.ts';
 
 interface Row extends PointRowKey {
   readonly metric: MetricSummary;
@@ -51,9 +58,10 @@ export function figureName(figure: FigureName): string {
 }
 
 export function* estimatesRows(input: OutputInput): Generator<Row> {
-  for (const { point, axes, metrics } of input.summary.points) {
+  for (const [{ point, axes, metrics }, runs] of pointsWithRuns(input)) {
     const text = axesText(axes);
-    for (const metric of metrics) {
+    // A sweep drops the metrics of its summaries.
+    for (const metric of metrics.length > 0 ? metrics : summarizeMetrics(runs)) {
       for (const figure of FIGURES[metric.kind]) {
         const estimate = metric.estimates[figure];
         if (estimate !== undefined) yield { point, axes: text, metric, figure, estimate };

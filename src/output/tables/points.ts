@@ -20,7 +20,7 @@ import {
 } from '../../analyze/verdicts/objections.ts';
 import type { Verdict } from '../../analyze/verdicts/thresholds.ts';
 import type { RunResult } from '../../run/result.ts';
-import { type CsvColumn, column, csvChunks, type ResultTable } from '../csv.ts';
+import { type CsvColumn, column, type ResultTable } from '../csv.ts';
 import { numericAxes } from './numeric-axes.ts';
 
 interface Row {
@@ -167,9 +167,5 @@ export class PointRows {
     results.push(...real.filter(hasValue), verdictColumn, ...caseColumns.filter(hasValue));
     const taken = results.map(({ name }) => name);
     return { ...pointsTable, columns: [...numericAxes(this.rows, taken), ...results] };
-  }
-
-  text(): string {
-    return [...csvChunks(this.table(), this.rows)].join('');
   }
 }

@@ -5,14 +5,7 @@ import { metricText } from '../../analyze/runs/labels.ts';
 import { type FigureName, type MetricKind, metricRows } from '../../analyze/runs/metric-row.ts';
 import { selectSegments } from '../../analyze/runs/window.ts';
 import type { RunResult } from '../../run/result.ts';
-import {
-  type CsvCell,
-  type CsvColumn,
-  column,
-  csvChunks,
-  type ResultTable,
-  seconds,
-} from '../csv.ts';
+import { type CsvCell, type CsvColumn, column, type ResultTable, seconds } from '../csv.ts';
 import { figureName } from './estimates.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
@@ -66,8 +59,12 @@ export const runsTable: ResultTable<Row> = {
 };
 
 /** The table with the union of all axes and metrics as columns. */
-export function runsTableOf(input: OutputInput): { table: ResultTable<Row>; rows: Row[] } {
-  const rows = input.results.map(rowOf);
+export function runsTableOf(input: OutputInput): { table: ResultTable<Row>; rows: Iterable<Row> } {
+  const { results } = input;
+  // Runs that are loaded on demand are read twice: first for the columns, then for the rows.
+  const rows = Array.isArray(results)
+    ? results.map(rowOf)
+    : { [Symbol.iterator]: () => rowsOf(results) };
   const names = new Set<string>();
   for (const { values } of rows) for (const name of values.keys()) names.add(name);
   return { table: runsTableWith(names, input), rows };
@@ -76,19 +73,6 @@ export function runsTableOf(input: OutputInput): { table: ResultTable<Row>; rows
 function rowOf(run: RunResult): Row {
   const { point, replication } = run;
   return { point, replication, run, values: valuesOf(run) };
-}
-
-/**
- * Streams the runs table for sweeps that do not fit in memory. It reads the runs twice, one at a
- * time: first for the columns, then for the rows.
- */
-export function* streamedRuns(
-  input: Omit<OutputInput, 'results'>,
-  runs: () => Iterable<RunResult>,
-): Generator<string> {
-  const names = new Set<string>();
-  for (const run of runs()) for (const name of valuesOf(run).keys()) names.add(name);
-  yield* csvChunks(runsTableWith(names, input), rowsOf(runs()));
 }
 
 function* rowsOf(runs: Iterable<RunResult>): Generator<Row> {

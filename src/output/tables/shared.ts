@@ -1,6 +1,8 @@
 /** Types and helpers that all tables share. */
+
 import { compareText } from '../../../engine/core/index.ts';
 import type { ControlPlaneComponent } from '../../../spec/scenario/index.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { Axes, ScenarioPoint } from '../../analyze/figures/measured.ts';
 import type { Summary } from '../../analyze/notes/notes.ts';
 import { logfmt } from '../../analyze/runs/labels.ts';
@@ -9,9 +11,24 @@ import { type CsvColumn, column } from '../csv.ts';
 
 export interface OutputInput {
   readonly summary: Summary;
-  /** Sorted by point and replication (`sortRuns`). */
-  readonly results: readonly RunResult[];
+  /** Sorted by point and replication. Each table iterates it anew, so it can load on demand. */
+  readonly results: Iterable<RunResult>;
   readonly points: readonly ScenarioPoint[];
+}
+
+/** Yields each point of the summary with its runs. Only those are in memory at a time. */
+export function* pointsWithRuns({
+  summary,
+  results,
+}: OutputInput): Generator<[PointSummary, RunResult[]]> {
+  const iterator = results[Symbol.iterator]();
+  let next = iterator.next();
+  for (const point of summary.points) {
+    const runs: RunResult[] = [];
+    for (; !next.done && next.value.point <= point.point; next = iterator.next())
+      if (next.value.point === point.point) runs.push(next.value);
+    yield [point, runs];
+  }
 }
 
 export interface RunRowKey {

@@ -1,11 +1,19 @@
-/** The answer of `sweep` and `merge`: that of a run, and which axis affects which metric. */
+/** Words a result of cases. A report words stored runs too, so most of that is in src/output. */
+
+import { clusterSize } from '../../analyze/cluster/cluster-size.ts';
 import type { Summary } from '../../analyze/notes/notes.ts';
 import { type Answer, right, type Section, section, table } from '../../output/answer.ts';
+import { clusterText } from '../../output/cluster-lines.ts';
 import { pointsSection } from '../../output/diagnosis/sweep-table.ts';
 import { figureLabel } from '../../output/diagnosis/threshold-label.ts';
 import { NONE } from '../../output/format.ts';
+import type { RunRemarks } from '../../output/run-answer.ts';
 import { type RunAnswerOptions, runAnswer } from '../../output/run-answer.ts';
 import type { SensitivityRow } from '../../output/tables/sensitivity.ts';
+import type { AskedCases } from './read.ts';
+import type { CasesResult } from './result.ts';
+import type { StoppingRule } from './seeds.ts';
+import type { SimulatedCases } from './simulate.ts';
 
 function sensitivitySection(all: readonly SensitivityRow[]): Section {
   const interval = (of: SensitivityRow['src']): string =>
@@ -28,4 +36,33 @@ export function sweepAnswer(
 ): Answer {
   const sections = [pointsSection(summary), sensitivitySection(sensitivity)];
   return runAnswer(summary, { ...options, sections });
+}
+
+/** The conclusion that the experiment file gives for this verdict; '' if there is none. */
+export function conclusionOf(
+  { interrupted, exitStatus }: Pick<Summary, 'interrupted' | 'exitStatus'>,
+  { experiment }: AskedCases,
+): string {
+  const verdict = experiment?.verdict;
+  if (verdict === undefined || interrupted) return '';
+  return (exitStatus === 0 ? verdict.good : verdict.bad).trim();
+}
+
+export function remarksOf({ summary, asked }: CasesResult): RunRemarks {
+  const size = asked.points.length === 1 ? clusterSize(asked.points[0].scenario) : undefined;
+  const cluster = size && size.grow !== 1 ? clusterText(size) : undefined;
+  return { cluster, conclusion: conclusionOf(summary, asked) };
+}
+
+/** How far `until` got; '' without it. */
+export function precisionText(
+  { asked: { points }, openPoints = 0, interrupted }: SimulatedCases,
+  until: StoppingRule | undefined,
+): string {
+  if (until === undefined || interrupted) return '';
+  const seeds = Math.max(...points.map(({ scenario }) => scenario.replications));
+  return (
+    `wavetank: ${until.word} is within ±${until.relative * 100} % at ` +
+    `${points.length - openPoints} of ${points.length} points, with up to ${seeds} seeds\n`
+  );
 }

@@ -1,20 +1,18 @@
-/** Answers for one scenario as `wavetank run` does, without files. */
-import type { Summary } from '../../analyze/notes/notes.ts';
-import { summarize } from '../../analyze/summary.ts';
-import type { AskedCase } from '../../assess/asked-case.ts';
-import { type DecidedCase, decidingCase } from '../../assess/deciding-case.ts';
-import type { Assessed } from '../../assess/outcome.ts';
+/** Asks for the verdict and the figures of each case. A command stores them between these steps. */
+
 import type { Study } from '../../assess/study.ts';
-import { MODEL_REVISION, VERSION } from '../../run/version.ts';
+import type { ExplainOptions } from './explain.ts';
+import { explained } from './explain.ts';
+import type { AskedCases } from './read.ts';
+import type { CasesResult } from './result.ts';
+import { resultOf } from './result.ts';
+import type { CaseOptions } from './simulate.ts';
+import { simulateCases } from './simulate.ts';
 
-export interface RunCase extends Pick<Assessed, 'scenario' | 'runs'>, Pick<DecidedCase, 'credits'> {
-  readonly summary: Summary;
-}
-
-export async function runCase(given: AskedCase, study: Study): Promise<RunCase> {
-  const { asked, found, credits } = await decidingCase(given, study);
-  const { scenario, runs } = found;
-  const about = { version: VERSION, modelRevision: MODEL_REVISION };
-  const summary = summarize(runs, [{ scenario, assessment: asked.assessment }], about);
-  return { credits, scenario, runs, summary };
+export async function askCases(
+  asked: AskedCases,
+  options: CaseOptions & ExplainOptions,
+  study: Study,
+): Promise<CasesResult> {
+  return explained(resultOf(await simulateCases(asked, options, study)), options, study);
 }

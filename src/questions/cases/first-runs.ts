@@ -1,39 +1,37 @@
 /** The provisional verdict of `run` and `sweep`, from the first run of each point. */
 
+import type { ScenarioPoint } from '../../analyze/figures/measured.ts';
 import type { Summary } from '../../analyze/notes/notes.ts';
 import { logfmt } from '../../analyze/runs/labels.ts';
 import { summarize } from '../../analyze/summary.ts';
-import type { CommandIo } from '../../cli/io.ts';
-import type { Loaded } from '../../cli/load.ts';
+import type { FirstRunsListener } from '../../assess/study.ts';
+import type { Span } from '../../output/answer.ts';
 import { span } from '../../output/answer.ts';
 import { leadingPoint } from '../../output/diagnosis/headline.ts';
 import { runAnswer } from '../../output/run-answer.ts';
 import type { RunResult } from '../../run/result.ts';
-import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 
-export class FirstRuns {
-  readonly #points: Loaded['points'];
-  readonly #io: CommandIo;
+export class FirstRuns implements FirstRunsListener {
+  readonly #points: readonly ScenarioPoint[];
+  readonly #tell: (verdict: () => Span) => void;
   readonly #seen = new Set<number>();
   /** Only the worst point is kept, so that a large sweep needs no memory for this. */
   #worst: Summary | undefined;
   #isShown = false;
 
-  constructor({ points }: Loaded, io: CommandIo) {
+  constructor(points: readonly ScenarioPoint[], tell: (verdict: () => Span) => void) {
     this.#points = points;
-    this.#io = io;
+    this.#tell = tell;
   }
 
   add(run: RunResult): void {
-    if (this.#io.errColumns === 0 || run.interrupted || this.#seen.has(run.point)) return;
+    if (run.interrupted || this.#seen.has(run.point)) return;
     this.#seen.add(run.point);
-    const about = { version: VERSION, modelRevision: MODEL_REVISION };
-    const own = summarize([{ ...run, point: 0 }], [this.#points[run.point]], about);
+    const own = summarize([{ ...run, point: 0 }], [this.#points[run.point]]);
     const points = [...(this.#worst?.points ?? []), ...own.points];
     if (leadingPoint(points) === own.points[0]) this.#worst = own;
   }
 
-  /** Whether every point has a run, and the verdict is not shown yet. */
   get isDue(): boolean {
     return !this.#isShown && this.#seen.size === this.#points.length;
   }
@@ -44,6 +42,6 @@ export class FirstRuns {
     if (!this.isDue || worst === undefined) return;
     this.#isShown = true;
     const place = this.#points.length > 1 ? `At ${logfmt(worst.points[0].axes)}, the worst: ` : '';
-    this.#io.early({ soFar: () => span(place + runAnswer(worst).verdict.text) });
+    this.#tell(() => span(place + runAnswer(worst).verdict.text));
   }
 }

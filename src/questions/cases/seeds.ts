@@ -6,13 +6,12 @@ import { estimate } from '../../analyze/statistics/estimate.ts';
 import { sortRuns } from '../../analyze/summary.ts';
 import { pointOf } from '../../assess/outcome.ts';
 import { autoSteps, hasEnoughSeeds, withAutoSeeds, withEnoughSeeds } from '../../assess/seeds.ts';
-import type { Io } from '../../cli/io.ts';
-import { type Loaded, plansOf } from '../../cli/load.ts';
-import type { Runner } from '../../cli/runner.ts';
+import type { FirstRunsListener, Study } from '../../assess/study.ts';
+import { execute } from '../../assess/study.ts';
 import type { PlanOptions } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
 import { withSeeds } from '../../scenario/derived/seeds.ts';
-import type { FirstRuns } from './first-runs.ts';
+import { type AskedCases, plansOf } from './read.ts';
 import { figuresOf, type SensitivityFigure } from './sensitivity.ts';
 
 /** A parsed --until goal: `p99 ±5%` or `METRIC{labels} p99 ±5%`. `+-` can replace `±`. */
@@ -46,19 +45,31 @@ function isNarrow(
 }
 
 interface SeedRule {
-  readonly firstRuns?: FirstRuns;
+  readonly firstRuns?: FirstRunsListener;
   readonly steps: readonly number[];
   withSeeds(scenario: Scenario, seeds: number): Scenario;
   isDecided(scenario: Scenario, runs: readonly RunResult[]): boolean;
 }
 
+export interface SeededCases {
+  readonly asked: AskedCases;
+  readonly interrupted: boolean;
+  /** The number of points that more seeds could still change. */
+  readonly open: number;
+}
+
 /**
- * Gives each point the seeds that it needs, and counts those that stay open. The runner's store
+ * Gives each point the seeds that it needs. The study
  * keeps the runs, so a point's runs are released as soon as it is tested.
  */
-async function withSeedsOf(rule: SeedRule, given: Loaded, runner: Runner, { queue }: PlanOptions) {
+async function withSeedsOf(
+  rule: SeedRule,
+  given: AskedCases,
+  study: Study,
+  { queue }: PlanOptions,
+): Promise<SeededCases> {
   const points = [...given.points];
-  const loaded = { ...given, points };
+  const asked = { ...given, points };
   const open = new Set(points.keys());
   const attempt = async (seeds: number): Promise<boolean> => {
     rule.firstRuns?.show();
@@ -76,8 +87,8 @@ async function withSeedsOf(rule: SeedRule, given: Loaded, runner: Runner, { queu
       byPoint.delete(point);
       if (rule.isDecided(scenario, sortRuns(runs))) open.delete(point);
     };
-    const plans = plansOf(loaded, { queue }).filter(({ point }) => open.has(point));
-    return (await runner.execute(plans, { label: given.name, keepGoing: true, onResult }))
+    const plans = plansOf(asked, { queue }).filter(({ point }) => open.has(point));
+    return (await execute(study, plans, { label: given.name, keepGoing: true, onResult }))
       .interrupted;
   };
   const interrupted = await withEnoughSeeds(
@@ -85,23 +96,26 @@ async function withSeedsOf(rule: SeedRule, given: Loaded, runner: Runner, { queu
     attempt,
     (isCut) => isCut || open.size === 0,
   );
-  return { loaded, interrupted, open: open.size };
+  return { asked, interrupted, open: open.size };
 }
 
-/** Decides the seeds of `replications: auto`. Minimal results are for a later gate, and get all. */
+/** Decides the seeds of `replications: auto`. */
 export async function withAutoDecided(
-  loaded: Loaded,
-  runner: Runner,
-  options: PlanOptions & { readonly minimal?: boolean; readonly firstRuns?: FirstRuns } = {},
-): Promise<Loaded> {
+  asked: AskedCases,
+  options: PlanOptions & { readonly hasAllSeeds?: boolean },
+  study: Study,
+  firstRuns?: FirstRunsListener,
+): Promise<AskedCases> {
   const rule: SeedRule = {
-    steps: options.minimal ? [Infinity] : autoSteps(loaded.points.map(({ scenario }) => scenario)),
-    firstRuns: options.firstRuns,
+    steps: options.hasAllSeeds
+      ? [Infinity]
+      : autoSteps(asked.points.map(({ scenario }) => scenario)),
+    firstRuns,
     withSeeds: withAutoSeeds,
     isDecided: (scenario, runs) =>
       hasEnoughSeeds({ scenario, runs, point: pointOf(scenario, runs) }),
   };
-  return (await withSeedsOf(rule, loaded, runner, options)).loaded;
+  return (await withSeedsOf(rule, asked, study, options)).asked;
 }
 
 /** Each step raises the number by half, to at least five. Antithetic runs are added in pairs. */
@@ -112,27 +126,19 @@ function untilSteps(first: number, most: number, pair: number): number[] {
 }
 
 /** Adds replications to each point until its interval is narrow enough or `seedsMax` is reached. */
-export async function untilDecided(
-  given: Loaded,
+export function untilDecided(
+  given: AskedCases,
   until: StoppingRule,
   { seedsMax = SEEDS_MAX, queue }: UntilOptions & PlanOptions,
-  runner: Runner,
-  io: Io,
-): Promise<{ loaded: Loaded; interrupted: boolean }> {
+  study: Study,
+): Promise<SeededCases> {
   const [first] = figuresOf(given.points.map((point) => point.scenario));
   const figure = { metric: until.metric === '' ? first.metric : until.metric, word: until.word };
-  const seedsOf = ({ points }: Loaded): number[] => points.map((one) => one.scenario.replications);
+  const seeds = given.points.map((one) => one.scenario.replications);
   const rule: SeedRule = {
-    steps: untilSteps(Math.min(...seedsOf(given)), seedsMax, given.antithetic ? 2 : 1),
+    steps: untilSteps(Math.min(...seeds), seedsMax, given.antithetic ? 2 : 1),
     withSeeds: (scenario, seeds) => withSeeds(scenario, Math.max(seeds, scenario.replications)),
     isDecided: (_, runs) => isNarrow(figure, runs, until.relative),
   };
-  const { loaded, interrupted, open } = await withSeedsOf(rule, given, runner, { queue });
-  if (interrupted) return { loaded, interrupted };
-  const { length } = loaded.points;
-  io.err(
-    `wavetank: ${figure.word} is within ±${until.relative * 100} % at ${length - open} of ` +
-      `${length} points, with up to ${Math.max(...seedsOf(loaded))} seeds\n`,
-  );
-  return { loaded, interrupted };
+  return withSeedsOf(rule, given, study, { queue });
 }

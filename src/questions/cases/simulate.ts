@@ -1,45 +1,59 @@
-/** Replaces each point of a loaded scenario by the case that decides its verdict. */
+/** Simulates the case that decides each point: with its length, its conditions and its seeds. */
+
+import { groupsBy } from '../../../engine/core/index.ts';
 import type { AskedCase } from '../../assess/asked-case.ts';
 import { decidingCaseOf } from '../../assess/deciding-case.ts';
 import { withTimeForWork } from '../../assess/lasting.ts';
 import { withAutoSeeds } from '../../assess/seeds.ts';
-import type { Study } from '../../assess/study.ts';
-import type { Loaded } from '../../cli/load.ts';
+import type { Executed, Study } from '../../assess/study.ts';
+import { execute } from '../../assess/study.ts';
+import type { RunStore } from '../../executor/stored.ts';
 import { Interrupted } from '../../host/interrupted.ts';
+import type { Span } from '../../output/answer.ts';
+import { contentKey } from '../../run/create-run.ts';
+import type { PlanOptions, RunPlan } from '../../run/plan.ts';
+import type { RunResult } from '../../run/result.ts';
+import { resultsByPoint } from '../../run/run-to-end.ts';
+import { FirstRuns } from './first-runs.ts';
+import type { AskedCases } from './read.ts';
+import { plansOf } from './read.ts';
+import type { UntilOptions } from './seeds.ts';
+import { untilDecided, withAutoDecided } from './seeds.ts';
 
-export function casesOf({ points, variant }: Loaded): AskedCase[] {
-  return points.map((point, i) => ({
-    ...point,
-    read: (set, fixed) => variant?.(i, set, fixed) ?? null,
-  }));
+export interface CaseOptions extends PlanOptions, UntilOptions {
+  /** Gives `replications: auto` all its seeds, as results for a later gate need them. */
+  readonly hasAllSeeds?: boolean;
+  /** Where the study stores its runs. They are then read from there, and none stays in memory. */
+  readonly store?: Pick<RunStore, 'load'>;
+  /** Gets a verdict that further runs can change. */
+  readonly onProvisional?: (verdict: () => Span) => void;
+}
+
+export interface SimulatedCases extends Omit<Executed, 'results'> {
+  /** The cases that decide. After Ctrl-C or a crash, they are the scenarios as written. */
+  readonly asked: AskedCases;
+  /** The runs that the scenarios need as written. `reused` and `finished` count among these. */
+  readonly plans: readonly RunPlan[];
+  /** With `until`: the number of points whose interval is still too wide. */
+  readonly openPoints?: number;
+  runsOf(point: number): readonly RunResult[];
 }
 
 async function withEachCase(
-  loaded: Loaded,
-  change: (asked: AskedCase) => Promise<AskedCase>,
-): Promise<Loaded> {
-  const cases: AskedCase[] = [];
-  for (const asked of casesOf(loaded)) cases.push(await change(asked));
-  return {
-    ...loaded,
-    points: cases.map(({ read: _, ...point }) => point),
-    variant: (point, set, fixed) => cases[point].read(set, fixed),
-  };
+  asked: AskedCases,
+  change: (one: AskedCase) => Promise<AskedCase>,
+): Promise<AskedCases> {
+  const points: AskedCase[] = [];
+  for (const one of asked.points) points.push(await change(one));
+  return { ...asked, points };
 }
 
-export function withEnoughTime(loaded: Loaded, study: Study): Promise<Loaded> {
-  return withEachCase(loaded, (asked) => withTimeForWork(asked, study));
-}
-
-/**
- * Takes the result of `withEnoughTime`, best after its runs were made in parallel. Each point keeps
- * the seeds that decided it, unless `hasAllSeeds`. Returns null after Ctrl-C.
- */
-export async function withDecidingCases(
-  lasting: Loaded,
+/** Each point keeps the seeds that decided it. Returns null after Ctrl-C. */
+async function withDecidingCases(
+  lasting: AskedCases,
+  { hasAllSeeds }: CaseOptions,
   study: Study,
-  hasAllSeeds = false,
-): Promise<Loaded | null> {
+): Promise<AskedCases | null> {
   try {
     return await withEachCase(lasting, async (given) => {
       const { asked, found } = await decidingCaseOf(given, study);
@@ -49,4 +63,64 @@ export async function withDecidingCases(
     if (error instanceof Interrupted) return null;
     throw error;
   }
+}
+
+/** Skips missing runs. `keys` has one for each plan, if another version may have stored them. */
+export function storedRuns(
+  asked: AskedCases,
+  store: Pick<RunStore, 'load'>,
+  keys: readonly string[] = plansOf(asked).map(({ scenario, seed }) => contentKey(scenario, seed)),
+): SimulatedCases['runsOf'] {
+  const planned = plansOf(asked).map(({ point, replication }, i) => ({
+    point,
+    replication,
+    key: keys[i],
+  }));
+  const byPoint = groupsBy(planned, ({ point }) => `${point}`);
+  return (index) =>
+    byPoint[index].flatMap(({ key, point, replication }) => {
+      const run = store.load(key);
+      return run === null ? [] : { ...run, point, replication };
+    });
+}
+
+export async function simulateCases(
+  given: AskedCases,
+  options: CaseOptions,
+  study: Study,
+): Promise<SimulatedCases> {
+  const { store, until, onProvisional, queue } = options;
+  const batch = { label: given.name, keepGoing: true, ...(store && { onResult: () => undefined }) };
+  const runsIn = (asked: AskedCases, { results }: Executed): SimulatedCases['runsOf'] => {
+    const byPoint = resultsByPoint(results, asked.points.length);
+    return store ? storedRuns(asked, store) : (point) => byPoint[point];
+  };
+
+  const lasting = await withEachCase(given, (one) => withTimeForWork(one, study));
+  const firstRuns = onProvisional && new FirstRuns(lasting.points, onProvisional);
+  // These runs are made side by side. The search for the deciding cases then finds most in the cache.
+  const seeded = await withAutoDecided(lasting, options, study, firstRuns);
+  const plans = plansOf(seeded, { queue });
+  const first = await execute(study, plans, { ...batch, firstRuns });
+  const { results: _, ...counts } = first;
+  const isWhole = !first.interrupted && first.failure === null;
+  const decided = isWhole ? await withDecidingCases(lasting, options, study) : null;
+  if (decided === null) {
+    const interrupted = first.interrupted || isWhole;
+    return { ...counts, asked: seeded, plans, interrupted, runsOf: runsIn(seeded, first) };
+  }
+
+  const precise = until && (await untilDecided(decided, until, options, study));
+  const asked = precise?.asked ?? decided;
+  const isStored = store !== undefined && !options.hasAllSeeds;
+  const last = isStored ? first : await execute(study, plansOf(asked, options), batch);
+  return {
+    ...counts,
+    asked,
+    plans,
+    interrupted: last.interrupted || precise?.interrupted === true,
+    failure: last.failure,
+    openPoints: precise?.open,
+    runsOf: runsIn(asked, last),
+  };
 }

@@ -1,20 +1,20 @@
 /** Reads the scenarios that a gate builds, with the user's settings and files. */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { AskedCase } from '../../assess/asked-case.ts';
 import type { Study } from '../../assess/study.ts';
 import { profilesByName } from '../../import/profiles/named.ts';
 import type { JsonMap } from '../../import/text/json.ts';
 import { knownConstants } from '../../run/constants.ts';
 import { isShortName } from '../../scenario/benchmark/short-names.ts';
-import { expandExperiment } from '../../scenario/experiments/experiment.ts';
 import type { ParseOptions } from '../../scenario/experiments/parse-options.ts';
 import { initTemplate } from '../../scenario/help/template.ts';
 import { parseScenario, parseScenarioData } from '../../scenario/parse-scenario.ts';
 import { inItsLayer, readerOfLayers, recording } from '../../scenario/reader/layers.ts';
 import { namesClusterSetting } from '../../scenario/settings/asked.ts';
-import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
 import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
+import { casesOf } from '../cases/read.ts';
 import type { ScenarioSource } from './exercises/exercise.ts';
 import type { ScenarioSide } from './inputs.ts';
 
@@ -81,14 +81,13 @@ export class GateScenarios implements ScenarioSource {
     return parseScenario(text, this.#parseOptions(file, sources, overrides));
   }
 
-  /** One point of a scenario or an experiment, with further settings; null if that is invalid. */
-  parsePoint(side: ScenarioSide, index: number, more: readonly string[]): Scenario | null {
-    const { text, name } = side;
-    const options = this.#parseOptions(name, [side], this.#flags.set);
-    if (!topLevelValues(text, 'kind').includes('Experiment'))
-      return parseScenario(text, { ...options, overrides: [...this.#flags.set, ...more] }).scenario;
-    const { experiment } = parseScenario(text, { ...options, atPoint: { index, overrides: more } });
-    return experiment && expandExperiment(experiment)[index].scenario;
+  /** The points of a scenario or an experiment. */
+  casesIn(side: ScenarioSide): readonly AskedCase[] {
+    const options = this.#parseOptions(side.name, [side], this.#flags.set);
+    const parsed = parseScenario(side.text, options);
+    const asked = casesOf(parsed, side.text, options);
+    if (asked === null) throw new InvalidScenario(parsed.problems);
+    return asked.points;
   }
 
   #parseOptions(

@@ -16,11 +16,11 @@ import { type Headroom, headroomOf } from '../../analyze/verdicts/headroom.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { type AskedCase, changedCase } from '../../assess/asked-case.ts';
 import { withCompactionTried } from '../../assess/conditions/compaction.ts';
+import { answered, decidingCase } from '../../assess/deciding-case.ts';
 import { lacksLimits } from '../../assess/implied-slos.ts';
 import { judgeOnce } from '../../assess/judge.ts';
 import { fails } from '../../assess/outcome.ts';
 import type { Study } from '../../assess/study.ts';
-import { runCase } from '../cases/ask.ts';
 import { scaleLoad } from '../plan/demand/scale-load.ts';
 import { type DrillChoices, reviewDrills } from './drills.ts';
 import { type ReviewFault, reviewFaults } from './faults.ts';
@@ -124,8 +124,8 @@ export async function review(
   options: ReviewOptions,
   study: Study,
 ): Promise<Reviewed> {
-  const own = given.scenario.availability ? undefined : await runCase(given, study);
-  const subject = own && { ...own, point: own.summary.points[0] };
+  const own = given.scenario.availability ? undefined : await decidingCase(given, study);
+  const subject = own && answered(own);
   const asWritten = subject && {
     ...subject.point,
     diagnosis: await withCompactionTried(subject, study),

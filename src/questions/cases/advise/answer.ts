@@ -1,10 +1,7 @@
 /** The answer of `wavetank advise`: the changes that were tried, ranked for each goal. */
 
-import type { ConstantEntry } from '../../../../engine/core/index.ts';
 import { bestOf, type Effect, type GoalAdvice } from '../../../analyze/advice/effects.ts';
-import type { Diagnosis } from '../../../analyze/causes/diagnosis.ts';
-import { isResolved, type RemedyTrial } from '../../../analyze/causes/remedy-order.ts';
-import type { DecidingConstant } from '../../../analyze/statistics/constant-samples.ts';
+import { isResolved } from '../../../analyze/causes/remedy-order.ts';
 import type { Goal } from '../../../analyze/verdicts/goal-changes.ts';
 import type { Check } from '../../../analyze/verdicts/judge-sides.ts';
 import {
@@ -24,26 +21,12 @@ import {
   verbatim,
 } from '../../../output/answer.ts';
 import { byImportance, checkText } from '../../../output/compare/check-text.ts';
+import { measurement } from '../../../output/constant-text.ts';
 import { thresholdSubject } from '../../../output/diagnosis/threshold-label.ts';
 import { remedyName, trialParagraphs } from '../../../output/diagnosis/trial-text.ts';
-import { counted, formatBytes, formatSeconds, formatValue, NONE } from '../../../output/format.ts';
-
-export interface Advice {
-  readonly name: string;
-  readonly command: string;
-  readonly seeds: number;
-  /** Number of samples of the constants. */
-  readonly samples: number;
-  /** The remedy of the diagnosis, which is also the first change of each goal. */
-  readonly remedy?: RemedyTrial | null;
-  readonly goals: readonly GoalAdvice[];
-  /** Changes that do not apply to the scenario, with the reasons. */
-  readonly impossible: readonly { readonly name: string; readonly reason: string }[];
-  /** The command that repeats each comparison, by change name. */
-  readonly repeats: Readonly<Record<string, string>>;
-  /** The constants that a verdict depends on. */
-  readonly constants: Readonly<Record<string, ConstantEntry>>;
-}
+import { counted, formatValue, NONE } from '../../../output/format.ts';
+import { knownConstants } from '../../../run/constants.ts';
+import type { Advice, FirstAdvice } from './result.ts';
 
 const EFFECT_VERDICTS: Readonly<Record<Effect['verdict'], Span>> = {
   better: { text: '✓ better', tone: 'good' },
@@ -73,26 +56,6 @@ function seedRange({ paired }: Effect): string {
 
 function constantsRange({ underConstants: changes }: Effect): string {
   return changes.length === 0 ? '' : percentRange(Math.min(...changes), Math.max(...changes));
-}
-
-function constantValue(value: number, { unit }: ConstantEntry): string {
-  if (unit === 'ns') return formatSeconds(value / 1e9);
-  if (unit === 'bytes') return formatBytes(value);
-  if (unit === 'bytesPerSecond') return `${formatBytes(value)}/s`;
-  return `${Number(value.toPrecision(3))}`;
-}
-
-/** Tells the user which model constant to measure, and between which values the result flips. */
-export function measurement(
-  { name, from, to }: DecidingConstant,
-  constants: Readonly<Record<string, ConstantEntry>>,
-): string {
-  const entry = constants[name];
-  return (
-    `measure ${name} and set it in \`constants\`: the result is true at ` +
-    `${constantValue(from, entry)} but not at ${constantValue(to, entry)} (${entry.mark}: ` +
-    `${entry.source})`
-  );
 }
 
 export function goalText({ threshold, word }: Goal): string {
@@ -165,7 +128,7 @@ function bestTexts(of: GoalAdvice, advice: Advice): string[] {
   const why =
     decidedBy === null
       ? 'the results vary across seeds and constants; add runs with --seeds first'
-      : measurement(decidedBy, advice.constants);
+      : measurement(decidedBy, knownConstants());
   const found = `best: ${change.name}, ${from} → ${to}`;
   const texts = verdict === 'undecided' ? [`${found} (inconclusive)`, why] : [found];
   return [...texts, ...unconfirmedTexts(of, advice)];
@@ -228,11 +191,11 @@ function harmSection({ goals }: Advice): Section {
 
 /** What the reruns of the first replication showed. `command` runs that replication. */
 export function remedyAnswer(
-  diagnosis: Diagnosis,
+  { diagnosis, remedyHarms: harms }: FirstAdvice,
   command: string,
-  harms: readonly Check[],
-): Answer {
-  const tried = diagnosis.trial?.remedy;
+): Answer | undefined {
+  if (diagnosis.trial === undefined) return undefined;
+  const tried = diagnosis.trial.remedy;
   const blocks = trialParagraphs(diagnosis, { command, runs: 1 });
   if (!tried)
     return {
@@ -249,8 +212,9 @@ export function remedyAnswer(
   };
 }
 
-/** `lead` is the answer of the reruns, if there were any. */
-export function adviceAnswer(advice: Advice, lead?: Answer): Answer {
+/** `firstRun` is the command that runs the first replication. */
+export function adviceAnswer(advice: Advice, firstRun: string): Answer {
+  const lead = remedyAnswer(advice, firstRun);
   const { name, seeds, samples, goals, impossible, command } = advice;
   const moved = goals.filter(({ effects }) => effects.some(({ verdict }) => verdict !== 'none'));
   const still = goals.filter((goal) => !moved.includes(goal)).map(({ goal }) => goalText(goal));

@@ -1,68 +1,81 @@
-/** Explains the first replication of a scenario for `advise`, without a budget of events. */
+/** Tries the remedy of a scenario's diagnosis, and then ranks it among common changes. */
 
 import type { Scenario } from '../../../../spec/scenario/index.ts';
+import type { WhatIf } from '../../../analyze/advice/what-ifs.ts';
+import { standardWhatIfs } from '../../../analyze/advice/what-ifs.ts';
 import type { Diagnosis } from '../../../analyze/causes/diagnosis.ts';
-import type { RemedyTrial } from '../../../analyze/causes/remedy-order.ts';
-import { type Check, harmsAmong, judgeSides } from '../../../analyze/verdicts/judge-sides.ts';
+import { harmsAmong, judgeSides } from '../../../analyze/verdicts/judge-sides.ts';
 import type { AskedCase } from '../../../assess/asked-case.ts';
 import { changeLimits } from '../../../assess/change-limits.ts';
 import { decidingCase } from '../../../assess/deciding-case.ts';
 import { pointOf } from '../../../assess/outcome.ts';
 import type { Study } from '../../../assess/study.ts';
 import { explain } from '../../../assess/trial/explain.ts';
+import { profilesByName } from '../../../import/profiles/named.ts';
+import { remedyName } from '../../../output/diagnosis/trial-text.ts';
 import { withSeeds } from '../../../scenario/derived/seeds.ts';
-import type { ParseResult } from '../../../scenario/parse-scenario.ts';
+import type { ReadCase } from '../read.ts';
+import type { AdviceCandidate } from './ranking.ts';
+import { adviseOn } from './ranking.ts';
+import type { Advice, FirstAdvice } from './result.ts';
 
-export interface AdvisedCase {
-  readonly scenario: Scenario;
-  read(set: readonly string[]): ParseResult;
+export interface AdviceOptions {
+  /** Number of samples of the model constants. */
+  readonly uncertainty: number;
+  readonly command?: string;
+  /** The command that compares the scenario with these settings. */
+  readonly comparing?: (set: readonly string[]) => string;
+  /** The ranking takes many more runs than the remedy. */
+  readonly onRemedy?: (first: FirstAdvice) => void;
 }
 
-/** The case that decides the first replication. Every change is then tried in that case. */
-export async function advisedCase(
-  given: Scenario,
-  parse: (set: readonly string[], fixed?: readonly string[]) => ParseResult,
+/** Explains a case with one replication, without a budget of events. */
+export async function firstAdvice(
+  { scenario, read }: AskedCase,
   study: Study,
-): Promise<AdvisedCase> {
-  const read: AskedCase['read'] = (set, fixed) => parse(set, fixed).scenario;
-  const { asked } = await decidingCase({ scenario: withSeeds(given, 1), read }, study);
-  return {
-    scenario: { ...asked.scenario, replications: given.replications },
-    read: (set) => {
-      const scenario = asked.read(set);
-      return scenario ? { scenario, experiment: null, problems: [] } : parse(set);
-    },
-  };
+): Promise<FirstAdvice> {
+  const [runs] = await study.simulate([scenario], scenario.name);
+  const before = { scenario, runs, point: pointOf(scenario, runs) };
+  const diagnosis = await explain({ ...before, read }, study, Infinity);
+  const remedies = diagnosis.trial?.remedy?.remedies;
+  const changed = remedies && read(remedies.flatMap(({ set }) => set));
+  if (!changed) return { diagnosis, remedyHarms: [] };
+  const cured = { ...changed, replications: 1 };
+  const [after] = await study.simulate([cured], 'with a remedy');
+  const changes = judgeSides({ scenario, runs }, { scenario: cured, runs: after }, changeLimits());
+  return { diagnosis, remedyHarms: harmsAmong(changes) };
 }
 
-export async function explainFirstRun(
-  scenario: Scenario,
-  parse: (set: readonly string[]) => ParseResult,
+/** The remedy that was tried, then the standard changes. */
+function changesOf(scenario: Scenario, { trial }: Diagnosis): WhatIf[] {
+  const standard = standardWhatIfs(scenario, profilesByName);
+  if (!trial?.remedy) return standard;
+  const set = trial.remedy.remedies.flatMap((remedy) => remedy.set);
+  return [{ name: remedyName(trial.remedy), set, but: '', lessSafe: false }, ...standard];
+}
+
+/** Every change is tried in the case that decides the first replication. */
+export async function askAdvice(
+  given: ReadCase,
+  { uncertainty, command = '', comparing, onRemedy }: AdviceOptions,
   study: Study,
-): Promise<Diagnosis> {
-  const single = withSeeds(scenario, 1);
-  const [runs] = await study.simulate([single], scenario.name);
-  const first = { scenario: single, runs, point: pointOf(single, runs) };
-  return explain({ ...first, read: (set) => parse(set).scenario }, study, Infinity);
-}
-
-/** The released form of the remedy that helped; null if none did. */
-export function remedyTrialOf(before: Diagnosis): RemedyTrial | null {
-  const tried = before.trial?.remedy;
-  return tried ? { before, remedies: tried.remedies, after: tried.after } : null;
-}
-
-/** What the remedy makes worse in the first replication. `explainFirstRun` has made both runs. */
-export async function remedyHarms(
-  scenario: Scenario,
-  remedy: RemedyTrial | null,
-  parse: (set: readonly string[]) => ParseResult,
-  study: Study,
-): Promise<Check[]> {
-  const changed = remedy && parse(remedy.remedies.flatMap(({ set }) => set)).scenario;
-  if (changed === null) return [];
-  const scenarios = [scenario, changed].map((one) => ({ ...one, replications: 1 }));
-  const runs = await study.simulate(scenarios, 'with a remedy');
-  const [before, after] = scenarios.map((one, i) => ({ scenario: one, runs: runs[i] }));
-  return harmsAmong(judgeSides(before, after, changeLimits()));
+): Promise<Advice> {
+  const { name, replications } = given.scenario;
+  const { asked } = await decidingCase({ ...given, scenario: withSeeds(given.scenario, 1) }, study);
+  const first = await firstAdvice(asked, study);
+  onRemedy?.(first);
+  const scenario = { ...asked.scenario, replications };
+  const possible: AdviceCandidate[] = [];
+  const impossible: Advice['impossible'][number][] = [];
+  for (const change of changesOf(scenario, first.diagnosis)) {
+    const changed = asked.read(change.set);
+    if (changed !== null) possible.push({ change, scenario: changed });
+    else impossible.push({ name: change.name, reason: given.problemsWith(change.set)[0].message });
+  }
+  const goals = await adviseOn(scenario, possible, uncertainty, study);
+  const repeats = Object.fromEntries(
+    comparing ? possible.map(({ change }) => [change.name, comparing(change.set)]) : [],
+  );
+  const seeds = replications;
+  return { name, command, seeds, samples: uncertainty, ...first, goals, impossible, repeats };
 }

@@ -1,4 +1,4 @@
-/** Runs `wavetank advise`: compares each change with the unchanged scenario. */
+/** Compares each change with the unchanged scenario. */
 
 import type { Scenario } from '../../../../spec/scenario/index.ts';
 import {
@@ -11,8 +11,7 @@ import {
   rankEffects,
   relativeChange,
 } from '../../../analyze/advice/effects.ts';
-import { standardWhatIfs, type WhatIf } from '../../../analyze/advice/what-ifs.ts';
-import type { RemedyTrial } from '../../../analyze/causes/remedy-order.ts';
+import type { WhatIf } from '../../../analyze/advice/what-ifs.ts';
 import type {
   ConstantValues,
   DecidingConstant,
@@ -22,46 +21,11 @@ import { judgeSides } from '../../../analyze/verdicts/judge-sides.ts';
 import { changeLimits } from '../../../assess/change-limits.ts';
 import { constantSamples, decidingConstant, runUnderConstants } from '../../../assess/constants.ts';
 import type { Study } from '../../../assess/study.ts';
-import { profilesByName } from '../../../import/profiles/named.ts';
-import { remedyName } from '../../../output/diagnosis/trial-text.ts';
 import type { RunResult } from '../../../run/result.ts';
-import type { ParseResult } from '../../../scenario/parse-scenario.ts';
 
 export interface AdviceCandidate {
   readonly change: WhatIf;
   readonly scenario: Scenario;
-}
-
-export interface Candidates {
-  readonly possible: readonly AdviceCandidate[];
-  readonly impossible: readonly { readonly name: string; readonly reason: string }[];
-}
-
-/** The remedy that was tried, then the standard changes, split by whether they can be applied. */
-export function candidatesOf(
-  scenario: Scenario,
-  parse: (set: readonly string[]) => ParseResult,
-  remedy: RemedyTrial | null = null,
-): Candidates {
-  const possible: AdviceCandidate[] = [];
-  const impossible: { name: string; reason: string }[] = [];
-  const first =
-    remedy === null
-      ? []
-      : [
-          {
-            name: remedyName(remedy),
-            set: remedy.remedies.flatMap(({ set }) => set),
-            but: '',
-            lessSafe: false,
-          },
-        ];
-  for (const change of [...first, ...standardWhatIfs(scenario, profilesByName)]) {
-    const changed = parse(change.set);
-    if (changed.scenario !== null) possible.push({ change, scenario: changed.scenario });
-    else impossible.push({ name: change.name, reason: changed.problems[0].message });
-  }
-  return { possible, impossible };
 }
 
 /** Runs of the scenario as it is, and with each change, at every sample of the constants. */

@@ -54,15 +54,9 @@ import { storeExplanation } from '../../../output/store-text.ts';
 import type { ComparedDiagnosis, MetricComparisonRow } from '../../../output/tables/comparison.ts';
 import { askedClause, hasMoved, movedFigures } from './asked-text.ts';
 import { comparedGroups, differs, isOwnChange, isUse, shortName } from './compared-rows.ts';
-import {
-  type AskedRow,
-  type ChangeRow,
-  type ComparisonFindings,
-  type ComparisonOptions,
-  comparisonSections,
-  unmatchedSelectors,
-} from './details.ts';
+import { type ComparisonOptions, comparisonSections, unmatchedSelectors } from './details.ts';
 import { comparisonNotes } from './notes.ts';
+import type { AskedRow, ChangeRow, ComparisonFindings } from './result.ts';
 import { type ComparedPlace, FIGURES_MIN, valuesTable } from './values-table.ts';
 
 type Effect = Exclude<ChangeRow, { kind: 'goal' }> | AskedRow;
@@ -88,7 +82,7 @@ function othersOf({ metrics }: ComparisonFindings): string[] {
 function idleSettings(found: ComparisonFindings): string[] {
   const rows = [
     ...found.metrics.filter(({ paired }) => paired.verdict !== 'same'),
-    ...(found.changes ?? []),
+    ...found.changes,
   ];
   return othersOf(found).filter((name) => !rows.some(({ against }) => against === name));
 }
@@ -134,8 +128,8 @@ function effectsOf(found: ComparisonFindings): Effect[] {
     );
     return place < 0 ? rows.length : place;
   };
-  const hasQuestion = askedFirst(found.figures ?? []).length > 0;
-  const effects = (found.changes ?? [])
+  const hasQuestion = askedFirst(found.figures).length > 0;
+  const effects = found.changes
     .filter((one) => one.kind !== 'goal')
     // The table already marks the values that are within noise.
     .filter(({ kind, isCertain }) => isCertain || kind !== 'metric')
@@ -143,7 +137,7 @@ function effectsOf(found: ComparisonFindings): Effect[] {
     .filter((one) => one.kind !== 'metric' || !hasQuestion || isOwnChange([one]))
     .sort((a, b) => placeOf(a) - placeOf(b) || sizeOf(b) - sizeOf(a));
   // The checks judge the use of resources, with their own tolerance.
-  const figures = (found.figures ?? []).filter(({ subject }) => subject !== 'use');
+  const figures = found.figures.filter(({ subject }) => subject !== 'use');
   return byImportance([...movedFigures(figures), ...effects]);
 }
 
@@ -216,7 +210,7 @@ function stageTexts(found: ComparisonFindings): string[] {
 }
 
 function diagnosisAt(
-  { diagnosis = [] }: ComparisonFindings,
+  { diagnosis }: ComparisonFindings,
   effect: Effect,
 ): ComparedDiagnosis | undefined {
   return diagnosis.find(({ against, axes }) => against === effect.against && axes === effect.axes);
@@ -253,7 +247,7 @@ function explanationOf(
   const harm = isWorse && hasCause ? harmCause(first) : '';
   if (harm !== '') return [paragraphs('Cause', [harm])];
   const causes = causesOf(found, first);
-  const tried = found.diagnosis?.find(({ after }) => after.trial && after.causes === causes);
+  const tried = found.diagnosis.find(({ after }) => after.trial && after.causes === causes);
   if (tried !== undefined) {
     return trialParagraphs(tried.after, { command: '', runs: tried.runs ?? 1, isSweep: false });
   }
@@ -277,7 +271,7 @@ function explanationOf(
 }
 
 function conditionsIn(found: ComparisonFindings): PlacedCondition[] {
-  return (found.diagnosis ?? []).flatMap((one) => {
+  return found.diagnosis.flatMap((one) => {
     const place = othersOf(found).length > 1 ? ` with ${one.against}` : '';
     // Another case that fails or is slower has rows of its own.
     if (missingSide(found) && one.after.verdict !== 'fail' && place === '') return [];
@@ -288,20 +282,20 @@ function conditionsIn(found: ComparisonFindings): PlacedCondition[] {
 }
 
 /** The changed side with the worst verdict, unless all pass. */
-function missingSide({ diagnosis = [] }: ComparisonFindings): ComparedDiagnosis | undefined {
+function missingSide({ diagnosis }: ComparisonFindings): ComparedDiagnosis | undefined {
   const sides = diagnosis.map((side) => ({ side, verdict: side.after.verdict ?? 'pass' }));
   return worstFirst(sides).find(({ verdict }) => isMiss(verdict))?.side;
 }
 
 /** What sets the exit code: the gates, and the verdict of each changed side. */
-export function comparedVerdicts({ gates, diagnosis = [] }: ComparisonFindings): Verdict[] {
+export function comparedVerdicts({ gates, diagnosis }: ComparisonFindings): Verdict[] {
   return [...gates, ...diagnosis.map(({ after }) => after)].flatMap(({ verdict }) => verdict ?? []);
 }
 
 /** The verdicts of the scenarios themselves, if either side misses. */
 function sloParagraph(found: ComparisonFindings): Paragraphs {
   const missing = missingSide(found);
-  const one = missing ?? found.diagnosis?.find(({ before }) => before.verdict === 'fail');
+  const one = missing ?? found.diagnosis.find(({ before }) => before.verdict === 'fail');
   if (one === undefined) return paragraphs('Effect', []);
   const [before, after] = [one.before, one.after].map(({ verdict }) => verdict ?? 'none');
   const move = before === after ? `is ${after} on both sides` : `goes from ${before} to ${after}`;
@@ -349,7 +343,7 @@ function diagnosisParts(
     paragraphs('Caution', [cautionOf(found, effects)], 'warn'),
     ...conditionParagraphs(conditionsIn(found)),
     sloParagraph(found),
-    caseParagraph((found.diagnosis ?? []).map(({ spentCredits }) => ({ spentCredits }))),
+    caseParagraph(found.diagnosis.map(({ spentCredits }) => ({ spentCredits }))),
   ];
 }
 
@@ -376,7 +370,7 @@ function unmatchedText(selector: string): string {
 }
 
 export function comparisonAnswer(found: ComparisonFindings, options: ComparisonOptions): Answer {
-  const { figures = [] } = found;
+  const { figures } = found;
   // Beside the figures of the question, a metric needs to have changed or to be selected.
   const isSelected = options.all || options.metric.length > 0;
   const groups = comparedGroups(found, options).filter(
@@ -397,7 +391,7 @@ export function comparisonAnswer(found: ComparisonFindings, options: ComparisonO
   const sides = names.length <= NAMES_CHARS_MAX ? `${names}: ` : '';
   const { text, tone } = verdictOf(found, effects);
   const idle = idleSettings(found);
-  const evidence = (found.diagnosis ?? []).flatMap(({ noEffect }) => noEffect ?? []);
+  const evidence = found.diagnosis.flatMap(({ noEffect }) => noEffect ?? []);
   const lead = effects[0]?.kind === 'asked' ? effects[0] : undefined;
   return {
     verdict: span(`${text} ${idleText(idle, evidence)}`.trim(), tone),

@@ -4,27 +4,27 @@ import type { Scenario } from '../../../../spec/scenario/index.ts';
 import type { ScenarioPoint } from '../../../analyze/figures/measured.ts';
 import type { Change } from '../../../analyze/verdicts/judge-sides.ts';
 import type { AskedCase } from '../../../assess/asked-case.ts';
+import { withSettings } from '../../../assess/asked-case.ts';
 import { withCompactionTried } from '../../../assess/conditions/compaction.ts';
-import { decidingSides } from '../../../assess/deciding-case.ts';
 import { pointOf } from '../../../assess/outcome.ts';
 import {
   autoSteps,
   dependsOnChance,
   hasEnoughSeeds,
-  withAutoSeeds,
   withEnoughSeeds,
 } from '../../../assess/seeds.ts';
 import type { Study } from '../../../assess/study.ts';
-import { MODEL_REVISION, VERSION } from '../../../run/version.ts';
+import { SKEW_NAME } from '../../../scenario/short-names/faults.ts';
 import type { ResultPoint, ResultSet } from '../../../store/result-set.ts';
-import { type Compared, type CompareOptions, compareSets } from './sets.ts';
+import type { AskedSide } from '../sides.ts';
+import { decidedSides, isStored, simulatedSet } from '../sides.ts';
+import type { Compared, ComparisonFindings } from './result.ts';
+import { joinedFindings } from './result.ts';
+import { type CompareOptions, compareSets } from './sets.ts';
 
-/** Stored results, or scenarios to simulate. */
-type Setting = ResultSet | { readonly name: string; readonly points: readonly AskedCase[] };
-
-interface ComparedSets {
+export interface ComparedSets {
   readonly sets: readonly ResultSet[];
-  readonly compared: readonly Compared[];
+  readonly findings: ComparisonFindings;
 }
 
 /** One pair of runs decides a change by this factor. */
@@ -63,7 +63,7 @@ function hasSameEvents([first, ...others]: readonly ResultSet[]): boolean {
 
 /** "No change" is certain early only if no event differs. A gate always gets every seed. */
 function hasEnoughPairs(sets: readonly ResultSet[], compared: Compared): boolean {
-  const { gates, changes = [], figures = [] } = compared;
+  const { gates, changes, figures } = compared;
   const points = sets.flatMap((set) => set.points);
   if (gates.length > 0) return false;
   const isIdle = hasSameEvents(sets) && [...figures, ...changes].every((one) => one.isCertain);
@@ -89,24 +89,18 @@ function hasVerdicts({ points }: ResultSet): boolean {
   );
 }
 
-function isStored(setting: Setting): setting is ResultSet {
-  return 'modelRevision' in setting;
+function hasSkew({ scenario }: ScenarioPoint): boolean {
+  return scenario.faults.some(({ name }) => name.startsWith(SKEW_NAME));
 }
 
-export async function simulatedSet(
-  { name, points: given }: { readonly name: string; readonly points: readonly ScenarioPoint[] },
-  study: Study,
-  seeds = Infinity,
-): Promise<ResultSet> {
-  const scenarios = given.map(({ scenario }) => withAutoSeeds(scenario, seeds));
-  const runs = await study.simulate(scenarios, name);
-  const points = given.map(({ axes = {}, assessment }, i) => ({
-    axes,
-    assessment,
-    scenario: scenarios[i],
-    runs: runs[i],
-  }));
-  return { name, points, version: VERSION, modelRevision: MODEL_REVISION, command: '' };
+/** `skew` adds clients that test the clock. All sides get them, or their load is its effect. */
+function withSameClients(sides: readonly AskedSide[]): readonly AskedSide[] {
+  if (!sides.some((side) => !isStored(side) && side.points.some(hasSkew))) return sides;
+  const withClients = (one: AskedCase): AskedCase =>
+    hasSkew(one) ? one : withSettings(one, ['skew=0s']);
+  return sides.map((side) =>
+    isStored(side) ? side : { ...side, points: side.points.map(withClients) },
+  );
 }
 
 async function withConditionsTried(set: ResultSet, study: Study): Promise<ResultSet> {
@@ -121,39 +115,32 @@ async function withConditionsTried(set: ResultSet, study: Study): Promise<Result
 
 /** `onOpen` gets each result that needs more seeds. A selected `metric` needs its interval. */
 export async function compareSettings(
-  asked: readonly Setting[],
+  asked: readonly AskedSide[],
   given: CompareOptions & { readonly metric?: readonly string[] },
   study: Study,
-  onOpen?: (found: ComparedSets) => void,
+  onOpen?: (found: ComparisonFindings) => void,
 ): Promise<ComparedSets> {
   const options = { ...given, isSimulated: !asked.some(isStored) };
-  const decided = await decidingSides(
-    asked.map((one) => (isStored(one) ? [] : one.points)),
-    study,
-  );
-  const settings = asked.map(
-    (one, i): Setting => (isStored(one) ? one : { ...one, points: decided[i] }),
-  );
-  const attempt = async (seeds: number): Promise<ComparedSets> => {
+  const settings = await decidedSides(withSameClients(asked), study);
+  const attempt = async (seeds: number): Promise<ComparedSets & { parts: Compared[] }> => {
     const sets: ResultSet[] = [];
-    const compared: Compared[] = [];
+    const parts: Compared[] = [];
     for (const [i, setting] of settings.entries()) {
-      sets.push(isStored(setting) ? setting : await simulatedSet(setting, study, seeds));
+      sets.push(await simulatedSet(setting, study, seeds));
       if (i === 0) continue;
       const other = isStored(setting) ? setting : await withConditionsTried(sets[i], study);
-      compared.push(await compareSets(sets[0], other, options, study));
+      parts.push(await compareSets(sets[0], other, options, study));
     }
-    return { sets, compared };
+    return { sets, parts, findings: joinedFindings(sets[0].name, parts) };
   };
   const scenarios = settings.flatMap(({ points }) => points.map(({ scenario }) => scenario));
   return withEnoughSeeds(
     options.isSimulated && !options.metric?.length ? autoSteps(scenarios) : [Infinity],
     attempt,
-    (found) => {
+    ({ sets, parts, findings }) => {
       const isDecided =
-        found.compared.every((one) => hasEnoughPairs(found.sets, one)) &&
-        found.sets.slice(1).every(hasVerdicts);
-      if (!isDecided) onOpen?.(found);
+        parts.every((one) => hasEnoughPairs(sets, one)) && sets.slice(1).every(hasVerdicts);
+      if (!isDecided) onOpen?.(findings);
       return isDecided;
     },
   );

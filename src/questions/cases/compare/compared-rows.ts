@@ -16,7 +16,8 @@ import {
 } from '../../../analyze/verdicts/metric-changes.ts';
 import type { MetricComparisonRow as Row } from '../../../output/tables/comparison.ts';
 import { isProfileLoad, PROBE_NAME } from '../../../scenario/kubernetes/pod-probe.ts';
-import { type ComparisonFindings, type ComparisonOptions, shownMetrics } from './details.ts';
+import { type ComparisonOptions, shownMetrics } from './details.ts';
+import type { ComparisonFindings } from './result.ts';
 
 /** Loads that are listed before everything else although they did not change significantly. */
 const UNCHANGED_LOADS_MAX = 2;

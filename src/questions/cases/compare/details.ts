@@ -1,17 +1,14 @@
 /** The details of a comparison: gates, changed statistics, and the request stages behind them. */
+
 import { STEP_METRIC } from '../../../../engine/metrics/index.ts';
-import type { SideNotes } from '../../../analyze/notes/side-notes.ts';
 import type { Estimate } from '../../../analyze/statistics/estimate.ts';
 import type { PairedComparison } from '../../../analyze/statistics/paired.ts';
-import type { AskedChange } from '../../../analyze/verdicts/asked-changes.ts';
 import {
   comparedName,
   type GateResult,
   parseSelectorOrNull,
 } from '../../../analyze/verdicts/compare.ts';
-import type { Change } from '../../../analyze/verdicts/judge-sides.ts';
 import { clientMetrics } from '../../../analyze/verdicts/metric-changes.ts';
-import type { StepChange } from '../../../analyze/verdicts/step-changes.ts';
 import {
   type Block,
   hiddenRows,
@@ -26,38 +23,12 @@ import { type CsvFile, csvFile } from '../../../output/csv-files.ts';
 import { verdictTone } from '../../../output/diagnosis/check-rows.ts';
 import { counted, formatValue } from '../../../output/format.ts';
 import {
-  type ComparedDiagnosis,
   comparisonTable,
   type MetricComparisonRow,
   type StageComparisonRow,
   stageComparisonTable,
 } from '../../../output/tables/comparison.ts';
-
-export type StepRow = StepChange & Pick<MetricComparisonRow, 'against' | 'axes'>;
-
-export type AskedRow = AskedChange & Pick<MetricComparisonRow, 'against' | 'axes'>;
-
-export type ChangeRow = Exclude<Change, AskedChange> &
-  Pick<MetricComparisonRow, 'against' | 'axes'>;
-
-export interface ComparisonFindings {
-  /** The setting that the others are compared with. */
-  readonly first: string;
-  readonly metrics: readonly MetricComparisonRow[];
-  readonly stages: readonly StageComparisonRow[];
-  readonly gates: readonly GateResult[];
-  /** Explanations that apply to the whole comparison. */
-  readonly notes?: readonly string[];
-  /** The notes of both sides, for each setting and point. */
-  readonly sideNotes?: readonly SideNotes[];
-  /** One for each setting and point; absent in results of earlier versions. */
-  readonly diagnosis?: readonly ComparedDiagnosis[];
-  readonly steps?: readonly StepRow[];
-  /** What got better or worse; absent in results of earlier versions. */
-  readonly changes?: readonly ChangeRow[];
-  /** The figures of the subject that the settings differ in, whether they changed or not. */
-  readonly figures?: readonly AskedRow[];
-}
+import type { ComparisonFindings } from './result.ts';
 
 /**
  * Selects the metrics shown: named ones, all that differ, or client, pod and slower-call metrics.

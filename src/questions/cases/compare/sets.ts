@@ -31,29 +31,12 @@ import { leaderCases } from '../../../assess/leader-cases.ts';
 import { noEffectOf } from '../../../assess/no-effect.ts';
 import type { Study } from '../../../assess/study.ts';
 import { UserError } from '../../../host/user-error.ts';
-import type {
-  ComparedDiagnosis,
-  MetricComparisonRow,
-  StageComparisonRow,
-} from '../../../output/tables/comparison.ts';
+import type { ComparedDiagnosis } from '../../../output/tables/comparison.ts';
 import type { RunResult } from '../../../run/result.ts';
 import { clockWarnings } from '../../../run/warnings/clock-warning.ts';
 import { type ResultPoint, type ResultSet, withTried } from '../../../store/result-set.ts';
-import type { AskedRow, ChangeRow, StepRow } from './details.ts';
-
-export interface Compared {
-  readonly metrics: MetricComparisonRow[];
-  readonly stages: StageComparisonRow[];
-  readonly gates: GateResult[];
-  /** Explanations that apply to the whole comparison. */
-  readonly notes?: string[];
-  readonly sideNotes?: SideNotes[];
-  readonly diagnosis?: ComparedDiagnosis[];
-  readonly steps?: StepRow[];
-  /** What got better or worse, by the checks and default limits of `gate`. */
-  readonly changes?: ChangeRow[];
-  readonly figures?: AskedRow[];
-}
+import type { Compared, ComparisonFindings } from './result.ts';
+import { joinedFindings } from './result.ts';
 
 export interface CompareOptions {
   readonly gates: readonly Gate[];
@@ -162,65 +145,68 @@ function lossGate({ name, limit, verdict, before, after, unit, note }: WorkChang
   return { verdict, before, after, unit, note, gate, difference: null };
 }
 
-/** Stored results stay as they are, so only simulated sets get further cases. */
+interface SetOptions extends CompareOptions {
+  /** Stored results stay as they are, so only simulated sets get further runs. */
+  readonly isSimulated: boolean;
+}
+
+async function comparePoint(
+  point: CommonPoint,
+  against: string,
+  { gates, uncertainty, isSimulated }: SetOptions,
+  study: Study,
+): Promise<Compared> {
+  const { axes, pairs } = point;
+  const of = { against, axes };
+  const sampled = await underConstants(point, uncertainty, study);
+  const ranges = new Map(compareMetrics(sampled.pairs).map((row) => [keyOf(row), row.paired]));
+  const metrics = compareMetrics(pairs);
+  const { changes, diagnosis, sideNotes } = judged(point, metrics);
+  const isIdle =
+    metrics.every(({ paired }) => paired.verdict === 'same') ||
+    pairs.every(({ before, after }) => before.digest === after.digest);
+  const noEffect =
+    isIdle && pairs.length > 0
+      ? await noEffectOf(against, point.sides, isSimulated ? study : undefined)
+      : undefined;
+  const losses = changes.filter(isNewLoss);
+  const results = gates.length > 0 ? losses.map(lossGate) : [];
+  for (const gate of gates) {
+    const result = await gateUnderConstants(evaluateGate(gate, pairs), point, sampled, study);
+    results.push({ ...result, note: [axes, result.note].filter(Boolean).join(': ') });
+  }
+  const place = `${against} ${axes}`.trim();
+  const rows = changes.map((change) => ({ ...change, ...of }));
+  return {
+    metrics: metrics.map((row) => {
+      const range = ranges.get(keyOf(row))?.difference;
+      return { ...row, ...of, underConstants: range ? { low: range.min, high: range.max } : null };
+    }),
+    stages: compareStages(pairs).map((row) => ({ ...row, ...of })),
+    gates: results,
+    notes:
+      gates.length > 0 ? [] : losses.map(({ note }) => `${place}: ${note}. Latencies omit them.`),
+    sideNotes: sideNotes ? [sideNotes] : [],
+    diagnosis: diagnosis ? [{ ...of, ...diagnosis, runs: pairs.length, noEffect }] : [],
+    steps: rows.filter((row) => row.kind === 'step'),
+    changes: rows.filter((row) => row.kind !== 'asked').filter((row) => row.trend !== 'same'),
+    figures: rows.filter((row) => row.kind === 'asked'),
+  };
+}
+
 export async function compareSets(
   a: ResultSet,
   b: ResultSet,
-  { gates, uncertainty, isSimulated }: CompareOptions & { readonly isSimulated: boolean },
+  options: SetOptions,
   study: Study,
-): Promise<Compared> {
+): Promise<ComparisonFindings> {
   const points: CommonPoint[] = [];
   for (const point of commonPoints(a, b))
-    points.push(...(isSimulated ? await casesOf(point, study) : [point]));
-  const notes = notesOn(points);
-  const compared: Compared = {
-    metrics: [],
-    stages: [],
-    gates: [],
-    notes,
-    sideNotes: [],
-    diagnosis: [],
-    steps: [],
-    changes: [],
-    figures: [],
-  };
-  for (const point of points) {
-    const { axes, pairs } = point;
-    const of = { against: b.name, axes };
-    const sampled = await underConstants(point, uncertainty, study);
-    const ranges = new Map(compareMetrics(sampled.pairs).map((row) => [keyOf(row), row.paired]));
-    const metrics = compareMetrics(pairs);
-    for (const row of metrics) {
-      const range = ranges.get(keyOf(row))?.difference;
-      const underConstants = range === undefined ? null : { low: range.min, high: range.max };
-      compared.metrics.push({ ...row, ...of, underConstants });
-    }
-    for (const row of compareStages(pairs)) compared.stages.push({ ...row, ...of });
-    const { changes, diagnosis, sideNotes } = judged(point, metrics);
-    if (sideNotes) compared.sideNotes?.push(sideNotes);
-    const isIdle =
-      metrics.every(({ paired }) => paired.verdict === 'same') ||
-      pairs.every(({ before, after }) => before.digest === after.digest);
-    const noEffect =
-      isIdle && pairs.length > 0
-        ? await noEffectOf(b.name, point.sides, isSimulated ? study : undefined)
-        : undefined;
-    if (diagnosis) compared.diagnosis?.push({ ...of, ...diagnosis, runs: pairs.length, noEffect });
-    for (const change of changes) {
-      if (change.kind === 'step') compared.steps?.push({ ...change, ...of });
-      if (change.kind === 'asked') compared.figures?.push({ ...change, ...of });
-      else if (change.trend !== 'same') compared.changes?.push({ ...change, ...of });
-    }
-    for (const loss of changes.filter(isNewLoss)) {
-      if (gates.length > 0) compared.gates.push(lossGate(loss));
-      else notes.push(`${`${b.name} ${axes}`.trim()}: ${loss.note}. Latencies omit them.`);
-    }
-    for (const gate of gates) {
-      const result = await gateUnderConstants(evaluateGate(gate, pairs), point, sampled, study);
-      compared.gates.push({ ...result, note: [axes, result.note].filter(Boolean).join(': ') });
-    }
-  }
-  return compared;
+    points.push(...(options.isSimulated ? await casesOf(point, study) : [point]));
+  const parts: Compared[] = [];
+  for (const point of points) parts.push(await comparePoint(point, b.name, options, study));
+  const found = joinedFindings(a.name, parts);
+  return { ...found, notes: [...notesOn(points), ...found.notes] };
 }
 
 function keyOf({ metric, labels, figure }: MetricComparison): string {

@@ -17,13 +17,8 @@ import { formatValue } from '../../../output/format.ts';
 import type { MetricComparisonRow as Row } from '../../../output/tables/comparison.ts';
 import { askedCells, figuresWithin } from './asked-text.ts';
 import { differs, shortName } from './compared-rows.ts';
-import {
-  type AskedRow,
-  type ComparisonOptions,
-  changeOf,
-  intervalText,
-  ROWS_MAX,
-} from './details.ts';
+import { type ComparisonOptions, changeOf, intervalText, ROWS_MAX } from './details.ts';
+import type { AskedRow } from './result.ts';
 
 export type ComparedPlace = Pick<Row, 'against' | 'axes'>;
 

@@ -4,11 +4,20 @@ import type { Remedy } from '../../../../analyze/causes/cause.ts';
 import { isNodeCount } from '../../../../analyze/cluster/node-count.ts';
 import { SATURATED } from '../../../../analyze/verdicts/headroom.ts';
 import type { ThresholdResult } from '../../../../analyze/verdicts/thresholds.ts';
-import { measurement } from '../../../cases/advise/answer.ts';
-import { type Block, ledBy, type Paragraphs, paragraphs, right, type Section, section, table } from '../../../../output/answer.ts';
+import {
+  type Block,
+  ledBy,
+  type Paragraphs,
+  paragraphs,
+  right,
+  type Section,
+  section,
+  table,
+} from '../../../../output/answer.ts';
 import { resourceText, runsText, thresholdText } from '../../../../output/answer-lines.ts';
 import { causesSection } from '../../../../output/causes.ts';
 import { clusterText } from '../../../../output/cluster-lines.ts';
+import { measurement } from '../../../../output/constant-text.ts';
 import { limitText } from '../../../../output/diagnosis/limit-text.ts';
 import { followUpTexts } from '../../../../output/diagnosis/remedy-text.ts';
 import { formatCount, formatValue } from '../../../../output/format.ts';
@@ -22,9 +31,29 @@ import { growthSections } from '../../pictures/growth.ts';
 import type { GrowthAnswer } from '../../pictures/growth-lines.ts';
 import { declineLines } from '../../text/declined.ts';
 import { forecastBlocks } from '../../text/forecast.ts';
-import { detail, estimateEvidence, firstRemedy, limitLines, loadText, MODEL_MARGIN, marginLines, publishedTable, quotaWarnings, recoveryLines, settingText, sourceLines, tierMarginText } from '../../text/plan-text.ts';
+import {
+  detail,
+  estimateEvidence,
+  firstRemedy,
+  limitLines,
+  loadText,
+  MODEL_MARGIN,
+  marginLines,
+  publishedTable,
+  quotaWarnings,
+  recoveryLines,
+  settingText,
+  sourceLines,
+  tierMarginText,
+} from '../../text/plan-text.ts';
 import { isUseOf, limitingCause } from '../bottleneck.ts';
-import { type CapacityPlan, type CapacityRow, type FailingValue, type FoundCapacity, runsOf } from '../result.ts';
+import {
+  type CapacityPlan,
+  type CapacityRow,
+  type FailingValue,
+  type FoundCapacity,
+  runsOf,
+} from '../result.ts';
 import { valueText } from './steps-table.ts';
 
 function limitTitle(answer: FoundCapacity): string {

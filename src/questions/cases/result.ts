@@ -1,0 +1,32 @@
+/** The result of `run`, `sweep`, `merge` and `replay`, of the library's `runScenario` and the page. */
+
+import type { Summary } from '../../analyze/notes/notes.ts';
+import type { PointVisitor, SummaryOptions } from '../../analyze/summary.ts';
+import { summarizeEach } from '../../analyze/summary.ts';
+import type { OutputInput } from '../../output/tables/shared.ts';
+import type { RunResult } from '../../run/result.ts';
+import type { SimulatedCases } from './simulate.ts';
+
+export interface CasesResult extends Pick<SimulatedCases, 'asked' | 'runsOf'> {
+  /** The JSON, and what the screen is worded from. */
+  readonly summary: Summary;
+}
+
+export function resultOf(
+  { asked, runsOf, interrupted }: Pick<SimulatedCases, 'asked' | 'runsOf' | 'interrupted'>,
+  options: Pick<SummaryOptions, 'command' | 'version' | 'modelRevision'> = {},
+  visit?: PointVisitor,
+): CasesResult {
+  const { name, description, profiles, points } = asked;
+  const found = summarizeEach(points, runsOf, { ...options, name, description, profiles }, visit);
+  // Runs can be missing although the others are complete.
+  return { asked, runsOf, summary: interrupted ? { ...found, interrupted } : found };
+}
+
+/** What the tables are made from. It loads the runs of one point at a time. */
+export function tableInput({ asked: { points }, summary, runsOf }: CasesResult): OutputInput {
+  function* results(): Generator<RunResult> {
+    for (const { point } of summary.points) yield* runsOf(point);
+  }
+  return { summary, points, results: { [Symbol.iterator]: results } };
+}

@@ -1,0 +1,63 @@
+/** The sides of a comparison or a gate: stored results, or cases that get the same seeds. */
+import type { AskedCase } from '../../assess/asked-case.ts';
+import { changedCase, withHorizon } from '../../assess/asked-case.ts';
+import { KUBERNETES_SLOS } from '../../assess/conditions/kubernetes-slos.ts';
+import { decidingCase } from '../../assess/deciding-case.ts';
+import { withAutoSeeds } from '../../assess/seeds.ts';
+import type { Study } from '../../assess/study.ts';
+import { MODEL_REVISION, VERSION } from '../../run/version.ts';
+import type { ResultSet } from '../../store/result-set.ts';
+import type { AskedCases } from './read.ts';
+
+export interface CaseSide extends Pick<AskedCases, 'name' | 'points'> {
+  /** The command that runs these cases. */
+  readonly command?: string;
+}
+
+export type AskedSide = ResultSet | CaseSide;
+
+export function isStored(side: AskedSide): side is ResultSet {
+  return 'modelRevision' in side;
+}
+
+/** Finds the cases that decide. They compare only with one length and the same limits. */
+export async function decidedSides(
+  sides: readonly AskedSide[],
+  study: Study,
+): Promise<AskedSide[]> {
+  const decided = new Map<AskedCase, AskedCase>();
+  for (const one of sides.flatMap((side) => (isStored(side) ? [] : side.points)))
+    decided.set(one, (await decidingCase(one, study)).asked);
+  const all = [...decided.values()];
+  const horizonNs = all.reduce(
+    (most, { scenario }) => Math.max(most, scenario.isHorizonAuto ? scenario.horizonNs : 0),
+    0,
+  );
+  const needsSlos = all.some(({ assessment }) => assessment?.decidedBy === 'slos');
+  const aligned = (one: AskedCase): AskedCase =>
+    withHorizon(needsSlos ? changedCase(one, KUBERNETES_SLOS.apply) : one, horizonNs);
+  return sides.map((side) =>
+    isStored(side)
+      ? side
+      : { ...side, points: side.points.map((one) => aligned(decided.get(one)!)) },
+  );
+}
+
+/** `seeds` limits those of `replications: auto`. */
+export async function simulatedSet(
+  side: AskedSide,
+  study: Study,
+  seeds = Infinity,
+): Promise<ResultSet> {
+  if (isStored(side)) return side;
+  const { name, command = '' } = side;
+  const scenarios = side.points.map(({ scenario }) => withAutoSeeds(scenario, seeds));
+  const runs = await study.simulate(scenarios, name);
+  const points = side.points.map(({ axes = {}, assessment }, i) => ({
+    axes,
+    assessment,
+    scenario: scenarios[i],
+    runs: runs[i],
+  }));
+  return { name, points, version: VERSION, modelRevision: MODEL_REVISION, command };
+}
