@@ -11,13 +11,10 @@ export {
   InvariantViolation,
   type LimitCode,
   LimitError,
-  type RunPosition,
 } from './errors.ts';
 export {
   type FirstDifference,
   findFirstDifference,
-  type NamedEvent,
-  type SimulationFactory,
 } from './first-difference.ts';
 export { groupBy, groupsBy } from './group-by.ts';
 export { grown } from './grow-array.ts';
@@ -27,13 +24,11 @@ export { type KeyIndex, OverlayMap } from './overlay-map.ts';
 export { permutation } from './permutation.ts';
 export { commandText, shellWord } from './shell-word.ts';
 export {
-  type EventHandler,
   type EventId,
   NO_EVENT,
   type QueueKind,
   type ReportedProgress,
   Simulation,
-  type SimulationOptions,
 } from './simulation.ts';
 export {
   antitheticSeed,
@@ -46,5 +41,5 @@ export {
 } from './stream.ts';
 export { average, sumAll, sumBy } from './sum.ts';
 export * from './time.ts';
-export type { TracedEvent, TraceOptions } from './trace.ts';
+export type { TraceOptions } from './trace.ts';
 export type { Process, Waitable } from './waitable.ts';

@@ -6,8 +6,6 @@
 export const NS_PER_US = 1_000;
 export const NS_PER_MS = 1_000_000;
 export const NS_PER_S = 1_000_000_000;
-export const NS_PER_MINUTE = 60 * NS_PER_S;
-export const NS_PER_HOUR = 3_600 * NS_PER_S;
 export const NS_PER_DAY = 86_400 * NS_PER_S;
 
 /** Longest horizon: 100 days = 8.64e15 ns, below 2^53 = 9.007e15. */

@@ -12,7 +12,7 @@ import type {
 } from './spec.ts';
 
 /** Scaled, shifted and mixed distributions may nest this deep. */
-export const NESTING_MAX = 16;
+const NESTING_MAX = 16;
 
 /** The first problem of a specification, or null. */
 export function checkDistribution(spec: DistributionSpec): DistributionProblem | null {

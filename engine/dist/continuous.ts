@@ -82,7 +82,7 @@ export function gammaProperties({ mean, shape }: GammaSpec): DistributionPropert
 }
 
 /** Mass of the unbounded Pareto beyond `max`: (scale / max)^shape, 0 where there is no max. */
-export function paretoBeyond({ scale, shape, max }: ParetoSpec): number {
+function paretoBeyond({ scale, shape, max }: ParetoSpec): number {
   return max === undefined ? 0 : pow(scale / max, shape);
 }
 

@@ -9,7 +9,7 @@ import type { HistogramSpec } from './spec.ts';
  * Fan type 7). Draws stay within [min, max]. The mean is the sum of (x[i] + x[i+1]) / 2 divided by
  * n - 1, which is the sample mean minus ((min + max) / 2 - mean) / (n - 1).
  */
-export class SamplesProperties implements DistributionProperties {
+class SamplesProperties implements DistributionProperties {
   readonly random = true;
   readonly mean: number;
   readonly secondMoment: number;

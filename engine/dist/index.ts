@@ -2,14 +2,10 @@
 import { checkedProperties, pushInward } from './properties-of.ts';
 import type { DistributionSpec, StallSpec } from './spec.ts';
 
-export { checkDistribution, NESTING_MAX } from './check.ts';
+export { checkDistribution } from './check.ts';
 export { describe } from './describe.ts';
-export {
-  DistributionError,
-  type DistributionErrorCode,
-  type DistributionProblem,
-} from './errors.ts';
-export { createSampler, DRAW_MAX, type Sampler, type SamplerOptions } from './sampler.ts';
+
+export { createSampler, type Sampler } from './sampler.ts';
 export type { SlowRuns } from './slow-runs.ts';
 export type * from './spec.ts';
 

@@ -30,7 +30,7 @@ export interface SamplerOptions {
 }
 
 /** Upper limit of a draw, which truncates heavy tails: 52 days in ns. */
-export const DRAW_MAX = 4503599627370496;
+const DRAW_MAX = 4503599627370496;
 
 /** Throws a DistributionError if the specification is invalid. */
 export function createSampler(

@@ -11,7 +11,7 @@
 import { DOUBLE_ZERO, InvariantViolation } from '../core/index.ts';
 import type { HistogramData } from './result.ts';
 
-export const BINS_PER_OCTAVE = 128;
+const BINS_PER_OCTAVE = 128;
 /** Largest value that may be recorded: 2^53 - 1. */
 export const VALUE_MAX = 9007199254740991;
 /** Number of bins that cover 0 .. VALUE_MAX. */

@@ -17,7 +17,6 @@ export {
   type HealthReason,
   type HealthRecord,
   type HealthState,
-  type HealthTime,
   HealthTrack,
   type HealthWindow,
   type InformerCounts,
@@ -26,10 +25,8 @@ export {
   VIRTUAL_IP,
 } from './health/track.ts';
 export {
-  BINS_PER_OCTAVE,
   binEdges,
   binIndex,
-  emptyHistogram,
   Histogram,
   VALUE_MAX,
 } from './histogram.ts';
@@ -37,38 +34,31 @@ export type { PoolDefinition } from './intervals.ts';
 export type { Level } from './level.ts';
 export { mergedSeries } from './merged-series.ts';
 export {
-  EVENT_ROWS_MAX,
   METRICS_MAX,
-  type MetricHelp,
   Metrics,
   type MetricsOptions,
   SERIES_ROWS_MAX,
-  SERIES_VALUES_MAX,
-  type TallyHelp,
 } from './metrics.ts';
-export type { ResourceKind, ResourceProbe, ResourceShare } from './probe.ts';
+export type { ResourceProbe, ResourceShare } from './probe.ts';
 export { PROCESS_TIME, ProcessTime } from './process-time.ts';
 export {
   countBelow,
   meanOf,
   mergeHistograms,
-  quantileKnown,
   quantileOf,
   quantileRank,
-  SAMPLES_BEYOND_MIN,
   sampleOfRank,
   sumOf,
 } from './quantiles.ts';
 export type * from './result.ts';
 export {
-  type LabelMatcher,
   metricText,
   parseSelector,
   type Selector,
   SelectorError,
 } from './selector.ts';
 export { SpanHistory } from './span-history.ts';
-export type { Tally, TallyUnit } from './tally.ts';
+export type { Tally } from './tally.ts';
 export {
   instantOf,
   instantsIn,

@@ -29,9 +29,9 @@ export const METRICS_MAX = 20_000;
 /** Maximum number of rows in the time series. */
 export const SERIES_ROWS_MAX = 100_000;
 /** Maximum number of values in all time series together (8 bytes each in the result). */
-export const SERIES_VALUES_MAX = 32_000_000;
+const SERIES_VALUES_MAX = 32_000_000;
 /** Maximum number of rows in events.csv. Further events are only counted. */
-export const EVENT_ROWS_MAX = 100_000;
+const EVENT_ROWS_MAX = 100_000;
 
 export interface MetricsOptions {
   readonly warmupNs: number;

@@ -6,7 +6,7 @@ import type { HistogramData } from './result.ts';
 const TWO_32 = 4294967296;
 
 /** A quantile is only given where at least this many samples lie beyond it. */
-export const SAMPLES_BEYOND_MIN = 30;
+const SAMPLES_BEYOND_MIN = 30;
 
 /** Tolerance for rounding error in p * n (0.07 * 100 = 7.000000000000001). */
 const RANK_SLACK = 1e-12;
@@ -91,7 +91,7 @@ export function sampleOfRank(data: HistogramData, rank: number): number {
 }
 
 /** The k-th of `count` samples in a bin. */
-export function spread(bin: number, k: number, count: number, min: number, max: number): number {
+function spread(bin: number, k: number, count: number, min: number, max: number): number {
   const offset = Math.floor(((k - 0.5) * binWidth(bin)) / count);
   return Math.min(max, Math.max(min, binLower(bin) + offset));
 }

@@ -5,8 +5,8 @@
 export type { ObjectDecisions } from './admission/decisions.ts';
 export { Defaulting } from './admission/defaulting.ts';
 export { WebhookServices } from './admission/webhook-services.ts';
-export type { WebhookOutage } from './admission/webhooks.ts';
-export { ApiServer, type ServerState } from './api-server.ts';
+
+export { ApiServer } from './api-server.ts';
 export { ApiServers } from './api-servers.ts';
 export { coldWriteShare } from './cacher/cacher-costs.ts';
 export { checkedPageBytes } from './cacher/consistency-check.ts';
@@ -20,6 +20,6 @@ export { apiServerLimits } from './limits.ts';
 export { unsimulatedWatches } from './process/idle-resources.ts';
 export { crdCost } from './process/installed-crds.ts';
 export { serialChainNs } from './process/runtime-queue.ts';
-export { type EtcdStorageOptions, etcdStorage, ObjectStore } from './storage/index.ts';
+export { etcdStorage, ObjectStore } from './storage/index.ts';
 export { CONSISTENCY_CHECK_MINOR } from './storage/replica-storage.ts';
-export type { AdmissionObstacle, ApiServersOptions, ReplicaStorageOptions } from './types.ts';
+export type { AdmissionObstacle } from './types.ts';

@@ -3,11 +3,11 @@
  */
 
 export { backoffNs } from './client/backoff.ts';
-export { KUBECTL_USER, type KubectlOutcome, kubectl, kubectlClient } from './client/kubectl.ts';
+export { type KubectlOutcome, kubectl, kubectlClient } from './client/kubectl.ts';
 export { clientGoConstants } from './constants.ts';
 export { isHerd } from './informers/herd.ts';
 export { NO_SINK } from './informers/reflector.ts';
-export { ClientLibrary, type LibraryOptions } from './library.ts';
+export { ClientLibrary } from './library.ts';
 export { clientLimits } from './limits.ts';
 export { MergedClient } from './merged/client.ts';
 export { type MergedKind, MergedKinds } from './merged/kinds.ts';
@@ -15,17 +15,16 @@ export { mergingLibrary } from './merged/library.ts';
 export {
   electorTimeoutNs,
   LeaderElector,
-  type LeaderElectorOptions,
 } from './runtime/leader-elector.ts';
 export { ComponentProcess } from './runtime/process.ts';
 export { SerialLoop } from './runtime/serial-loop.ts';
 export { WaitGroup } from './runtime/wait-group.ts';
 export { ItemQueue, type ItemQueueOptions } from './runtime/work-queue.ts';
-export { type Sync, Workers, type WorkersOptions } from './runtime/workers.ts';
+export { type Sync, Workers } from './runtime/workers.ts';
 export { AgentBalancer } from './transport/agent-balancer.ts';
 export { KubePrism } from './transport/kube-prism.ts';
 export type { LoadBalancerOptions } from './transport/load-balancer.ts';
-export { isSuccess, noResponse } from './transport/local-results.ts';
+export { isSuccess } from './transport/local-results.ts';
 export type { RequestCounts } from './transport/request-counts.ts';
 export { ServiceEndpoints } from './transport/service-endpoints.ts';
 export type * from './types.ts';

@@ -210,10 +210,6 @@ export function namespaceOf(path: string): string {
   return slash < 0 ? '' : path.slice(0, slash);
 }
 
-export function nameOf(path: string): string {
-  return path.slice(path.indexOf('/') + 1);
-}
-
 /** Path of another object of the same namespace. */
 export function siblingPath(object: KubeObject, name: string): string {
   return pathOf(object.meta.namespace, name);

@@ -149,7 +149,7 @@ export class SelectedPods {
 }
 
 /** Whether a pod update affects its endpoints (`podEndpointsChanged`). */
-export function podEndpointChanged(pod: Pod, old: Pod): boolean {
+function podEndpointChanged(pod: Pod, old: Pod): boolean {
   return (
     pod.status.ready !== old.status.ready ||
     pod.status.hasIP !== old.status.hasIP ||

@@ -1,26 +1,19 @@
 /** Models etcd: members, their log and store, and client requests. */
 export {
   ClientPort,
-  type ClientPortOptions,
   clientNodeName,
   type PortClients,
 } from './client-port.ts';
-export { EtcdCluster, type EtcdClusterOptions } from './cluster.ts';
+export { EtcdCluster } from './cluster.ts';
 export { etcdConstants } from './constants.ts';
-export {
-  countChanges,
-  type DisasterRecovery,
-  type RestoreOptions,
-  type RestoreReport,
-  type StoreSnapshot,
-} from './lifecycle/recovery.ts';
-export { StaticPod, type StaticPodOptions } from './lifecycle/static-pod.ts';
+export type { StoreSnapshot } from './lifecycle/recovery.ts';
+export { StaticPod } from './lifecycle/static-pod.ts';
 export { etcdLimits } from './limits.ts';
 export type { EtcdMember } from './member.ts';
 export { logEntriesMax, residentBytes } from './memory.ts';
 export { CLIENT_SEND_BYTES_MAX, errorOf, type SizeLimit } from './message-limits.ts';
 export type { ProcedureState } from './operations.ts';
-export { EtcdProcess } from './process.ts';
+
 export { RequestStages, stageNames, stagesOf } from './request-stages.ts';
 export { EtcdWaits } from './request-waits.ts';
 export {
@@ -33,8 +26,8 @@ export {
   outcomeNames,
   RequestTable,
 } from './requests.ts';
-export { SerialWork, type WorkProcess } from './serial-work.ts';
-export type { EtcdShared } from './shared.ts';
+export { SerialWork } from './serial-work.ts';
+
 export { type BlockWrite, meanCommitWrite, meanWalWrite } from './storage/block-writes.ts';
 export {
   type ContentsListener,

@@ -81,7 +81,7 @@ export function isAmbiguous(outcome: OutcomeCode): boolean {
 
 const SLOTS_AT_START = 1024;
 /** Limit on in-flight requests of all clients. More suggest a mistake in the scenario. */
-export const REQUESTS_IN_FLIGHT_MAX = 1 << 21;
+const REQUESTS_IN_FLIGHT_MAX = 1 << 21;
 
 export class RequestTable {
   capacity = SLOTS_AT_START;

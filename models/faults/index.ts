@@ -5,4 +5,4 @@ export type { OutageResult } from './outages.ts';
 export { OutageTracker } from './outages.ts';
 export { NEIGHBOUR_WRITES_IN_FLIGHT } from './resources.ts';
 export { drawFaults, faultsOfRun } from './schedule.ts';
-export type { FaultComponent, FaultWorld, KubernetesWorld, WorldParts } from './world.ts';
+export type { FaultComponent, KubernetesWorld, WorldParts } from './world.ts';

@@ -4,7 +4,7 @@ import type { ConstantEntry } from '../../engine/core/index.ts';
 const S = 1_000_000_000;
 
 /** Restart delays of the kubelet and systemd, for both control plane processes and pods. */
-export const restartConstants: readonly ConstantEntry[] = [
+const restartConstants: readonly ConstantEntry[] = [
   {
     name: 'kubelet.workerRetryNs',
     value: 10 * S,

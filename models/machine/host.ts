@@ -56,11 +56,6 @@ export class Host {
     return writeback.addWriter(bytesPerSecond);
   }
 
-  /** The disks that have had buffered writes. */
-  get bufferedDisks(): Disk[] {
-    return [...this.writebacks.keys()];
-  }
-
   /** Creates the CPU and memory accounting of a process. */
   addDemand(process: string): ProcessDemand {
     const demand = new ProcessDemand(this.ctx.sim);

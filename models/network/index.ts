@@ -1,9 +1,9 @@
 /** Models the network between hosts: connections, partitions, delays and loss. */
 export { AckWindow } from './ack-window.ts';
-export { Connection, type ConnectionOptions, type DownReason } from './connection.ts';
+export { Connection, type ConnectionOptions } from './connection.ts';
 export { networkConstants } from './constants.ts';
 export { GrpcWindow } from './grpc-window.ts';
-export { Lane, type LaneChange } from './lane.ts';
+export { Lane } from './lane.ts';
 export {
   ELECTION_MS_MAX,
   fittingElectionMs,
@@ -13,12 +13,10 @@ export {
   networkLimits,
 } from './limits.ts';
 export {
-  type DisturbanceId,
   type HostId,
   Network,
   type NetworkHost,
   type PartitionId,
-  type PartitionMode,
   pairBetween,
 } from './network.ts';
 export type { PathWaits } from './path-waits.ts';

@@ -26,9 +26,9 @@ import { isSuccess } from '../client-go/index.ts';
 import { LeaseCohorts } from './lease-cohorts.ts';
 
 /** Tags that identify the lease requests. */
-export const LEASE_PUT = 0;
-export const LEASE_GET = 1;
-export const LEASE_OWNER = 2;
+const LEASE_PUT = 0;
+const LEASE_GET = 1;
+const LEASE_OWNER = 2;
 export const LEASE_CREATE = 3;
 
 const UPDATE_RETRIES_MAX = 5;

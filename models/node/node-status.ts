@@ -26,8 +26,8 @@ import { type EventType, isSuccess } from '../client-go/index.ts';
 /** The kubelet's `syncNodeStatus` runs with this jitter factor (kubelet.go, `Run`). */
 const UPDATE_JITTER = 0.04;
 
-export const STATUS_PATCH = 4;
-export const STATUS_GET = 5;
+const STATUS_PATCH = 4;
+const STATUS_GET = 5;
 
 const TRIES_MAX = 5;
 /** Bytes of a patch of conditions' heartbeat times. */

@@ -11,6 +11,5 @@ export {
 } from './batch/restarts.ts';
 export { withChildren } from './children.ts';
 export { mainQueueOf, operatorLimits, operatorPath, operatorRemedy } from './limits.ts';
-export { type ManagerParts, managerParts } from './manager.ts';
+export { managerParts } from './manager.ts';
 export { OperatorModel } from './operator.ts';
-export type { OperatorReplicaState } from './process.ts';

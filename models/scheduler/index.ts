@@ -4,5 +4,5 @@ export { nodesToFind } from './framework/algorithm.ts';
 export type { SchedulerPlugin } from './framework/custom-plugins.ts';
 export { defaultProfile } from './framework/profile.ts';
 export { schedulerLimits } from './limits.ts';
-export { Scheduler, type SchedulerOptions } from './scheduler.ts';
+export { Scheduler } from './scheduler.ts';
 export { SchedulingSimulation } from './simulation.ts';

@@ -13,7 +13,7 @@ export { gated, idleObject, storedAs } from './idle-objects.ts';
 export { InitialState, namespacesOf, type Settle } from './initial.ts';
 export { LifecycleLog } from './lifecycle-log.ts';
 export { type LoadWorld, RunningLoad } from './loads.ts';
-export { copyName, copyNamespace, copyPath, objectsOf, resourceOf } from './objects.ts';
+export { copyName, objectsOf, resourceOf } from './objects.ts';
 export { podFinalizers } from './pod-finalizer.ts';
 export { ADD_ON_HOST, loadHost, PodWatcher } from './pod-watcher.ts';
 export { startReadyzPoller } from './readyz-poller.ts';

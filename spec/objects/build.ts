@@ -161,10 +161,6 @@ export function addResources(a: ResourceList, b: ResourceList): ResourceList {
   return combine(a, b, (x, y) => x + y);
 }
 
-export function maxResources(a: ResourceList, b: ResourceList): ResourceList {
-  return combine(a, b, (x, y) => Math.max(x, y));
-}
-
 function combine(
   a: ResourceList,
   b: ResourceList,

@@ -73,7 +73,7 @@ export interface KubectlCommand extends KubectlArguments {
   readonly approximations: readonly string[];
 }
 
-export const KUBECTL_VERBS: readonly string[] = [
+const KUBECTL_VERBS: readonly string[] = [
   'get',
   'describe',
   'top',

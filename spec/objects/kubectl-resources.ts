@@ -22,7 +22,7 @@ const IN_ALL = [
   'jobs',
 ] as const;
 IN_ALL satisfies Covers<ResourceWith<'workload'>, (typeof IN_ALL)[number]>;
-export const ALL: readonly ResourceName[] = IN_ALL;
+const ALL: readonly ResourceName[] = IN_ALL;
 
 /** An optional version and a built-in API group. Other groups may reuse a name such as `nodes`. */
 const BUILT_IN = /^(v\d\w*\.?)?(apps|batch|autoscaling|policy|(?!metrics)[a-z.]+\.k8s\.io)?$/;

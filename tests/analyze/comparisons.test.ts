@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { type Comparison, errorTable } from '../../src/analyze/statistics/error-table.ts';
 import { comparePaired } from '../../src/analyze/statistics/paired.ts';
-import { medianOf, percentile, summarizeSamples } from '../../src/analyze/statistics/samples.ts';
+import { medianOf, percentile } from '../../src/analyze/statistics/samples.ts';
 
 const test = suite('comparisons');
 
@@ -11,10 +11,6 @@ test('percentiles of samples interpolate between neighbours', () => {
   assert.equal(percentile([40, 10, 30, 20], 0.9), 37);
   assert.equal(medianOf([4, 1, 3]), 3);
   assert.equal(medianOf([]), null);
-  const s = summarizeSamples([3, 1, 2]);
-  assert.equal(s?.mean, 2);
-  assert.equal(s?.p50, 2);
-  assert.equal(s?.max, 3);
 });
 
 test('a paired comparison detects a difference although the two intervals overlap', () => {

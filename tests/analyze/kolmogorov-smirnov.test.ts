@@ -1,13 +1,7 @@
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
-import {
-  empiricalDistribution,
-  ksCriticalValue,
-  ksOneSample,
-  ksPValue,
-  ksTwoSample,
-} from '../../src/analyze/statistics/kolmogorov-smirnov.ts';
+import { ksPValue, ksTwoSample } from '../../src/analyze/statistics/kolmogorov-smirnov.ts';
 
 const test = suite('Kolmogorov-Smirnov');
 
@@ -52,53 +46,12 @@ test('reports the value at which the distributions differ most', () => {
   assert.equal(ks?.at, 1);
 });
 
-test('the distance to a uniform distribution matches a hand calculation', () => {
-  // n = 4 at 0.1, 0.2, 0.3, 0.9. The largest difference is at 0.3: 3/4 - 0.3 = 0.45.
-  const uniform = { atOrBelow: (x: number) => x, below: (x: number) => x };
-  near(ksOneSample([0.9, 0.2, 0.3, 0.1], uniform)?.distance ?? -1, 0.45, 1e-12);
-});
-
-test('a sample has distance 0 from its own empirical distribution', () => {
-  fc.assert(
-    fc.property(samples, (sample) => {
-      near(ksOneSample(sample, empiricalDistribution(sample))?.distance ?? -1, 0, 1e-12);
-    }),
-  );
-});
-
-test('weights of an empirical distribution count as repeated values', () => {
-  fc.assert(
-    fc.property(
-      samples,
-      fc.array(fc.tuple(fc.integer({ min: 0, max: 20 }), fc.integer({ min: 1, max: 5 })), {
-        minLength: 1,
-        maxLength: 10,
-      }),
-      (sample, weighted) => {
-        const repeated = weighted.flatMap(([value, weight]) =>
-          new Array<number>(weight).fill(value),
-        );
-        const values = weighted.map(([value]) => value);
-        const weights = weighted.map(([, weight]) => weight);
-        const ks = ksOneSample(sample, empiricalDistribution(values, weights));
-        near(ks?.distance ?? -1, slowDistance(sample, repeated), 1e-12);
-      },
-    ),
-  );
-});
-
-test('p-values and critical values match published tables', () => {
+test('p-values match published tables', () => {
   // Kolmogorov's distribution: Q(1.3581) = 0.05, Q(1.6276) = 0.01, Q(1) = 0.27 (Smirnov 1948).
   const large = 1e12;
   near(ksPValue(1.3581 / 1e6, large), 0.05, 1e-4);
   near(ksPValue(1.6276 / 1e6, large), 0.01, 1e-4);
   near(ksPValue(1 / 1e6, large), 0.27, 1e-4);
-  // Exact two-sided critical value for n = 20, alpha = 0.05 is 0.29408 (Miller 1956).
-  near(ksCriticalValue(20), 0.29408, 0.002);
-});
-
-test('at the critical value the p-value is alpha', () => {
-  for (const n of [10, 100, 5000]) near(ksPValue(ksCriticalValue(n, 0.05), n), 0.05, 2e-4);
 });
 
 test.run();

@@ -1,9 +1,9 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { conditionsOf } from '../../src/analyze/notes/model-notes.ts';
 import { cautionsOf } from '../../src/analyze/notes/plan-notes.ts';
 import { valueWithMargin } from '../../src/questions/plan/limits/margin.ts';
 import { initTemplate } from '../../src/scenario/help/template.ts';
+import { modelNotesOf } from '../support/model-notes.ts';
 import { scenarioOf } from '../support/reports.ts';
 
 const test = suite('plan: margin and cautions');
@@ -42,7 +42,7 @@ test('a large run warns about nodes without DaemonSets, unless the user has decl
   const text = initTemplate('capacity').replace(/^ {2}production: .*\n/m, '');
   const isWarned = (...set: string[]): boolean => {
     const large = scenarioOf(text, ['kubernetes.nodeGroups.worker.count=300', ...set]);
-    return mentions(conditionsOf([large]), 'no DaemonSets');
+    return mentions(modelNotesOf(large), 'no DaemonSets');
   };
   assert.ok(isWarned());
   assert.ok(isWarned('kubernetes.agents=[argocd]'));
@@ -51,15 +51,15 @@ test('a large run warns about nodes without DaemonSets, unless the user has decl
 });
 
 test('a run of a production profile warns that it has no margin, and a plan does not', () => {
-  assert.ok(mentions(conditionsOf([cluster()]), 'adds a margin'));
+  assert.ok(mentions(modelNotesOf(cluster()), 'adds a margin'));
   assert.ok(!mentions(cautionsOf(cluster()), 'adds a margin'));
-  assert.ok(!mentions(conditionsOf([cluster('kubernetes.production=false')]), 'adds a margin'));
+  assert.ok(!mentions(modelNotesOf(cluster('kubernetes.production=false')), 'adds a margin'));
 });
 
 test('results of k3s and RKE2 state that kine is not modelled', () => {
   for (const name of ['k3s', 'rke2']) {
     const scenario = cluster(`kubernetes.controlPlane.distribution=${name}`);
-    assert.ok(mentions(conditionsOf([scenario]), 'kine'));
+    assert.ok(mentions(modelNotesOf(scenario), 'kine'));
     assert.ok(mentions(cautionsOf(scenario), 'kine'));
   }
 });

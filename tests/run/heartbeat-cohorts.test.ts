@@ -5,7 +5,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { cohortFigures } from '../../bench/cohorts.ts';
-import { conditionsOf } from '../../src/analyze/notes/model-notes.ts';
+import { modelNotesOf } from '../support/model-notes.ts';
 import { clusterOf, type Ended, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: cohorts of heartbeats');
@@ -121,7 +121,7 @@ test('exact fidelity batches heartbeats only above 10,000 nodes, and reports it'
       { nodeGroups: [{ name: 'worker', count }], ...more },
       { fidelity: 'exact' },
     );
-    const told = conditionsOf([scenario]).some((text) => text.includes('heartbeatCohort'));
+    const told = modelNotesOf(scenario).some((text) => text.includes('heartbeatCohort'));
     return [scenario.kubernetes?.heartbeatCohort, told];
   };
   assert.deepEqual(sizeOf(10_000), [undefined, false]);

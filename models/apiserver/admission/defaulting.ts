@@ -23,7 +23,7 @@ const KEYS = [
   ['node.kubernetes.io/not-ready', 'notReadyNs'],
   ['node.kubernetes.io/unreachable', 'unreachableNs'],
 ] as const;
-export const NAMESPACE_FINALIZER = 'kubernetes';
+const NAMESPACE_FINALIZER = 'kubernetes';
 
 /** Defaulted specs of one pod template, keyed by the values of the labels they depend on. */
 interface Specs {

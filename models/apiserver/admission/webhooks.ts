@@ -40,7 +40,7 @@ import {
 } from './webhook-matching.ts';
 import type { WebhookServices } from './webhook-services.ts';
 
-export const WEBHOOK_BUCKETS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25];
+const WEBHOOK_BUCKETS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25];
 
 /**
  * 'timeout': no response. 'refused': the connection is refused at once. 'error': an error response

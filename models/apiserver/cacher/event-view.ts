@@ -7,7 +7,7 @@ import type { KubeObject, WatchEvent, WatchEventType } from '../../../spec/objec
 import type { KeyEvent } from '../../etcd/index.ts';
 
 /** A watch event. The first one built for a change also tracks encodings and links the others. */
-export class ChangeEvent implements WatchEvent {
+class ChangeEvent implements WatchEvent {
   readonly type: WatchEventType;
   readonly object: KubeObject | null;
   readonly resourceVersion: number;

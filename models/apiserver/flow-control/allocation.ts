@@ -16,7 +16,7 @@ export interface AllocationClass {
 }
 
 /** Replaces a target of 0, so that the allocation can still grow proportionally. */
-export const TARGET_MIN = 0.001;
+const TARGET_MIN = 0.001;
 const EPSILON = 1e-7;
 
 /**

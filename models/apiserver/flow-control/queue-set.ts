@@ -18,7 +18,7 @@ import { SeatDemand } from './seat-demand.ts';
 import type { Ticket } from './ticket.ts';
 
 /** queueset.go `estimatedServiceDuration`. */
-export const ESTIMATED_SERVICE_NS = 3e6;
+const ESTIMATED_SERVICE_NS = 3e6;
 
 export interface QueueSetOptions {
   /** 0 = reject requests if no seat is free; -1 = exempt from limits. */

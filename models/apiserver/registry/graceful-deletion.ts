@@ -28,7 +28,7 @@ export function withCrdFinalizer(object: KubeObject): KubeObject {
   return withMeta(object, { finalizers: [...object.meta.finalizers, CRD_FINALIZER] });
 }
 
-export function graceOf(object: KubeObject, askedNs: number | undefined): number {
+function graceOf(object: KubeObject, askedNs: number | undefined): number {
   if (object.resource !== 'pods') return 0;
   const pod = object as Pod;
   if (pod.nodeName === '' || isTerminal(pod)) return 0;

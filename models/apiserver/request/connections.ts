@@ -9,7 +9,7 @@ import type { User } from '../../../spec/objects/index.ts';
 import type { ClassificationCache, Flow, KnownUser } from '../flow-control/classifier.ts';
 import type { Arrival } from './held-requests.ts';
 
-export const STREAMS_MAX = 100;
+const STREAMS_MAX = 100;
 /** Probes, load balancers and loopback use negative connection numbers, down to -OWN_MAX. */
 const OWN_MAX = 8;
 /** The kubelet opens a connection for each probe (pkg/probe/http `DisableKeepAlives`). */

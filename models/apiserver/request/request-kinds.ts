@@ -13,7 +13,7 @@ import {
   subjectOf,
 } from '../../../spec/objects/index.ts';
 
-export const DURATION_BUCKETS = [
+const DURATION_BUCKETS = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45,
   60,
 ];
@@ -21,7 +21,7 @@ const WATCH_LIST_BUCKETS = [...DURATION_BUCKETS, 90, 120, 180, 300];
 const SIZE_BUCKETS = [1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
 
 /** Where a request's time goes, in causal order. */
-export const requestStages = [
+const requestStages = [
   'authn',
   'apf',
   'authz',

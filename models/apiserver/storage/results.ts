@@ -51,7 +51,7 @@ export function objectResult(
 }
 
 /** Maps an etcd error to a storage error. */
-export function codeOf(outcome: OutcomeCode): StoreCode {
+function codeOf(outcome: OutcomeCode): StoreCode {
   switch (outcome) {
     case Outcome.timeout:
       return 'timeout';

@@ -61,7 +61,7 @@ const POLL_NS = 1e9;
 /** `kubectl delete` waits a week if it has no --timeout. */
 const DELETION_WAIT_NS = 168 * 3600e9;
 
-export const KUBECTL_USER: User = clusterAdmin('kubectl');
+const KUBECTL_USER: User = clusterAdmin('kubectl');
 
 export function kubectlClient(
   name: string,

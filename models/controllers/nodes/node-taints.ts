@@ -47,7 +47,7 @@ export function hasTaint(node: Node, key: string, effect: TaintEffect): boolean 
 }
 
 /** NoSchedule taints that conditions and spec.unschedulable ask for. */
-export function scheduleTaints(node: Node): string[] {
+function scheduleTaints(node: Node): string[] {
   const keys: string[] = [];
   const { conditions } = node.status;
   const rows: readonly [keyof NodeConditions, string][] = [

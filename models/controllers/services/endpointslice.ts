@@ -51,7 +51,7 @@ const SLICE_CHANGE_DELAY_NS = 1e9;
 const SLICE_BYTES = 600;
 const ENDPOINT_BYTES = 95;
 
-export const SERVICE_LABEL = 'kubernetes.io/service-name';
+const SERVICE_LABEL = 'kubernetes.io/service-name';
 const INDEX_SERVICE = 'service';
 
 export class EndpointSliceController implements Controller {
@@ -212,7 +212,7 @@ function serviceKey(slice: EndpointSlice): string {
   return slice.service;
 }
 
-export function sliceBytes(endpoints: number): number {
+function sliceBytes(endpoints: number): number {
   return SLICE_BYTES + ENDPOINT_BYTES * endpoints;
 }
 

@@ -103,7 +103,7 @@ function keepDesired(slice: EndpointSlice, desired: Map<number, Endpoint>): Endp
 }
 
 /** Whether two endpoints have the same node and conditions (`EndpointsEqualBeyondHash`). */
-export function sameEndpoint(a: Endpoint, b: Endpoint): boolean {
+function sameEndpoint(a: Endpoint, b: Endpoint): boolean {
   return (
     a.nodeName === b.nodeName &&
     a.ready === b.ready &&

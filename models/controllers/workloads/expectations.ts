@@ -5,7 +5,7 @@
  */
 
 /** Unfulfilled expectations expire after this time (`ExpectationsTimeout`). */
-export const EXPECTATIONS_TIMEOUT_NS = 300e9;
+const EXPECTATIONS_TIMEOUT_NS = 300e9;
 
 interface Expected {
   adds: number;

@@ -40,7 +40,7 @@ export function sortPods(job: Job, pods: Iterable<Pod>): JobPods {
 }
 
 /** A pod that is deleted before it finishes counts as ended and failed. */
-export function hasEnded(pod: Pod): boolean {
+function hasEnded(pod: Pod): boolean {
   return !isActive(pod);
 }
 

@@ -21,7 +21,7 @@ import type { ApiClient, EventRecorder } from '../../client-go/index.ts';
 import { createCall, deleteCall, errorOf, type Steps, sendAll } from '../environment.ts';
 
 /** Size of the first batch of pod creations (`SlowStartInitialBatchSize`). */
-export const SLOW_START_INITIAL = 1;
+const SLOW_START_INITIAL = 1;
 
 /** Sizes of the batches for `count` calls: 1, 2, 4, 8, ... */
 export function slowStartBatches(count: number): number[] {
@@ -46,7 +46,7 @@ export interface BatchOutcome {
  * call's error or ''. NamespaceTerminating counts as success, as it does for ReplicaSets,
  * DaemonSets and Jobs, which keep expecting those pods.
  */
-export function* slowStart(
+function* slowStart(
   client: ApiClient,
   count: number,
   callOf: (index: number) => ApiCall,

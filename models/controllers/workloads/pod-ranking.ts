@@ -67,7 +67,7 @@ export function podsToDelete(
 }
 
 /** Negative: `a` is deleted before `b`. */
-export function comparePods(a: Pod, b: Pod, rankA: number, rankB: number, nowNs: number): number {
+function comparePods(a: Pod, b: Pod, rankA: number, rankB: number, nowNs: number): number {
   if ((a.nodeName === '') !== (b.nodeName === '')) return a.nodeName === '' ? -1 : 1;
   const phase = (PHASE_RANK[a.status.phase] ?? 0) - (PHASE_RANK[b.status.phase] ?? 0);
   if (phase !== 0) return phase;

@@ -38,7 +38,7 @@ import { isActive, isAvailable, nextAvailableInNs, podsToDelete } from './pod-ra
 import { isSettled, terminatingOf } from './rolling-update.ts';
 
 /** BurstReplicas: creates or deletes of one sync. */
-export const BURST_REPLICAS = 500;
+const BURST_REPLICAS = 500;
 /** DeploymentReplicaSetTerminatingReplicas; a ReplicationController has no such count. */
 const TERMINATING_REPLICAS_SINCE = 35;
 

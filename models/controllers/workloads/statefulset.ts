@@ -285,7 +285,7 @@ function statusOf(
   };
 }
 
-export function ordinalOf(pod: Pod): number {
+function ordinalOf(pod: Pod): number {
   return Number(pod.meta.labels[POD_INDEX_LABEL] ?? -1);
 }
 

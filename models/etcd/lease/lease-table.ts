@@ -16,7 +16,7 @@ import { assert, grown } from '../../../engine/core/index.ts';
 const ROW_BITS = 20;
 const ROW_MASK = (1 << ROW_BITS) - 1;
 /** Maximum number of live leases. Row 0 means no lease. */
-export const LEASES_MAX = ROW_MASK;
+const LEASES_MAX = ROW_MASK;
 const GENERATION_MASK = 0x7ff;
 const NONE = -1;
 

@@ -278,9 +278,7 @@ function nameOfChange({ before, after }: KeyChange): ChangeName {
 }
 
 /** Counts the lost, returned and reverted keys per group. */
-export function countChanges(
-  changes: readonly KeyChange[],
-): Map<string, Record<ChangeName, number>> {
+function countChanges(changes: readonly KeyChange[]): Map<string, Record<ChangeName, number>> {
   const counts = new Map<string, Record<ChangeName, number>>();
   for (const change of changes) {
     const known = counts.get(change.group) ?? { lost: 0, returned: 0, reverted: 0 };

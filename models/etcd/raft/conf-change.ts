@@ -18,8 +18,8 @@ export interface ConfChange {
 }
 
 /** Ids are bits 1..30 of a set. */
-export const MEMBER_ID_MAX = 30;
-export const CONF_CHANGE_REQUESTS = 1 << 20;
+const MEMBER_ID_MAX = 30;
+const CONF_CHANGE_REQUESTS = 1 << 20;
 const KINDS: readonly ConfChangeKind[] = ['addNode', 'removeNode', 'addLearner'];
 
 /** A conf change as the number of its entry: always <= CONF_CHANGE_FIRST. */

@@ -110,10 +110,6 @@ export class Pleg {
     this.#containers[node] = count;
   }
 
-  containersOn(node: number): number {
-    return this.#containers[node];
-  }
-
   /** How long a relist of a node takes. */
   relistNs(node: number): number {
     return this.#relistNs + this.#containers[node] * this.#containerNs;

@@ -127,12 +127,6 @@ export class ImagePuller {
     return image.layers.every(({ id }) => this.store.has(node, id));
   }
 
-  /** Pulls that run or wait on a node. */
-  pullsOn(node: number): number {
-    const images = this.#nodes.get(node);
-    return images === undefined ? 0 : images.pulling + images.queue.length;
-  }
-
   /** Pulls an image to a node; `done(a, b, outcome)` is called once, unless the node dies. */
   pull(node: number, image: ContainerImage, a: number, b: number): void {
     const images = this.#pullsOf(node);

@@ -113,14 +113,6 @@ export class RuntimeServers {
     options.neighbours.onChange((first, end) => this.#replan(first, end));
   }
 
-  waitingOn(node: number): number {
-    return this.#busy.get(node)?.waiting.length ?? 0;
-  }
-
-  busyOn(node: number): number {
-    return this.#busy.get(node)?.running.length ?? 0;
-  }
-
   /** Runs an operation that takes `emptyNs` on an empty node, then schedules (doneType, a, b). */
   request(node: number, emptyNs: number, doneType: number, a: number, b: number): void {
     const { nowNs } = this.#sim;

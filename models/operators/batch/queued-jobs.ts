@@ -20,7 +20,7 @@ import { Quota } from './quota.ts';
 
 export type QueuedJob = Job | JobSet;
 
-export const WORKLOAD_FINALIZER = 'kueue.x-k8s.io/resource-in-use';
+const WORKLOAD_FINALIZER = 'kueue.x-k8s.io/resource-in-use';
 /** A Workload holds the pod template, and its conditions. */
 const WORKLOAD_BYTES = 4000;
 const QUEUE_BYTES = 2000;

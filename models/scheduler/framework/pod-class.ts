@@ -11,7 +11,7 @@ import { type PodRequest, requestOf } from '../cache/pod-entry.ts';
 import type { PodShape } from './pod-shape.ts';
 
 /** Cache size per node: two generations, two filter results, two scores, two raw scores. */
-export const MEMO_ROW_BYTES = 4 + 4 + 4 + 4 + 1 + 1 + 2 + 4;
+const MEMO_ROW_BYTES = 4 + 4 + 4 + 4 + 1 + 1 + 2 + 4;
 
 export class ClassMemo {
   readonly capacity: number;

@@ -171,7 +171,7 @@ function reprieve(entry: PodEntry, trial: EvictionTrial, victims: Pod[]): boolea
 }
 
 /** Orders by priority, then start time (util/utils.go `MoreImportantPod`), then uid. */
-export function isMoreImportant(a: Pod, b: Pod, nowNs: number): boolean {
+function isMoreImportant(a: Pod, b: Pod, nowNs: number): boolean {
   if (a.spec.priority !== b.spec.priority) return a.spec.priority > b.spec.priority;
   const startA = startOf(a, nowNs);
   const startB = startOf(b, nowNs);
@@ -228,7 +228,7 @@ function splitByBudgets(
  * Picks a node; each criterion breaks the previous one's ties (preemption.go
  * `pickOneNodeForPreemption`).
  */
-export function pickCandidate(
+function pickCandidate(
   candidates: readonly PreemptionCandidate[],
   nowNs: number,
 ): PreemptionCandidate {

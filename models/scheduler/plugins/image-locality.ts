@@ -56,7 +56,7 @@ export class ImageScore {
   }
 }
 
-export function priorityOf(sumBytes: number, containers: number): number {
+function priorityOf(sumBytes: number, containers: number): number {
   const most = MAX_CONTAINER_THRESHOLD * containers;
   const sum = Math.min(Math.max(sumBytes, MIN_THRESHOLD), most);
   return Math.floor((MAX_NODE_SCORE * (sum - MIN_THRESHOLD)) / (most - MIN_THRESHOLD));

@@ -36,7 +36,7 @@ const UNSCHEDULABLE_TAINT: Taint = {
   addedNs: 0,
 };
 
-export function toleratesAny(tolerations: readonly Toleration[], taint: Taint): boolean {
+function toleratesAny(tolerations: readonly Toleration[], taint: Taint): boolean {
   for (const toleration of tolerations) if (tolerates(toleration, taint)) return true;
   return false;
 }

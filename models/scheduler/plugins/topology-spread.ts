@@ -51,7 +51,7 @@ export function systemDefaults(selector: LabelSelector): TopologySpreadConstrain
 }
 
 /** Pods of a namespace that a selector matches; terminating ones do not count. */
-export class SpreadMatcher implements PodMatcher {
+class SpreadMatcher implements PodMatcher {
   readonly namespace: string;
   readonly selectors: readonly LabelSelector[];
   readonly key: string;
@@ -335,7 +335,7 @@ function includesAll(podClass: PodClass, spec: TopologySpreadConstraint): boolea
 }
 
 /** podtopologyspread/common.go `matchNodeInclusionPolicies`. */
-export function isIncluded(pod: PodSpec, spec: TopologySpreadConstraint, node: Node): boolean {
+function isIncluded(pod: PodSpec, spec: TopologySpreadConstraint, node: Node): boolean {
   if (spec.nodeAffinityPolicy === 'Honor' && !selectsNode(pod, node.meta)) return false;
   return (
     spec.nodeTaintsPolicy !== 'Honor' || untolerated(node.spec.taints, pod.tolerations) === null

@@ -213,7 +213,7 @@ export class VolumeState {
 }
 
 /** Whether the node matches the PV's node affinity. */
-export function admitsNode(volume: PersistentVolume, node: Node): boolean {
+function admitsNode(volume: PersistentVolume, node: Node): boolean {
   const terms = volume.spec.nodeAffinity;
   if (terms === null) return true;
   return terms.some((term) => termMatches(term, node.meta.labels, node.meta.name));

@@ -56,7 +56,7 @@ export interface SchedulingQueueOptions {
 }
 
 /** backend/queue/scheduling_queue.go `DefaultPodMaxInUnschedulablePodsDuration`. */
-export const UNSCHEDULABLE_MAX_NS = 300e9;
+const UNSCHEDULABLE_MAX_NS = 300e9;
 /** backoff_queue.go: expiries are ordered by windows of a second. */
 const BACKOFF_WINDOW_NS = 1e9;
 

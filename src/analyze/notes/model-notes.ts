@@ -67,11 +67,6 @@ export function conditionsFor(scenario: Scenario, use: ScenarioUse = {}): Condit
   ].filter(({ applies }) => applies);
 }
 
-/** The notes of all scenarios, in a fixed order and without repeats. */
-export function conditionsOf(scenarios: readonly Scenario[]): string[] {
-  return [...new Set(scenarios.flatMap((one) => conditionsFor(one)).map(({ text }) => text))];
-}
-
 export function conditionFindings(scenario: Scenario, use: ScenarioUse, point = 0): Finding[] {
   return conditionsFor(scenario, use).map((one) => ({
     ...omissionFinding(one, point),

@@ -6,7 +6,7 @@
  * sqrt(n)) D, good for n >= 4. It assumes independent samples of a continuous distribution: with
  * ties, or with serially correlated samples of one run, read the distance and not the p-value.
  */
-import { exp, log } from '../../../engine/core/index.ts';
+import { exp } from '../../../engine/core/index.ts';
 import { sorted } from './samples.ts';
 
 export interface KolmogorovSmirnov {
@@ -16,7 +16,7 @@ export interface KolmogorovSmirnov {
   readonly at: number;
   /** Probability of a distance at least as large if both came from one distribution. */
   readonly pValue: number;
-  /** n for one sample, n m / (n + m) for two. */
+  /** n m / (n + m), for samples of n and m values. */
   readonly effectiveN: number;
 }
 
@@ -43,70 +43,10 @@ export function ksTwoSample(a: readonly number[], b: readonly number[]): Kolmogo
   return { distance, at, pValue: ksPValue(distance, effectiveN), effectiveN };
 }
 
-/** A distribution function: the probability of a value <= x, and of a value < x where it jumps. */
-export interface DistributionFunction {
-  atOrBelow(x: number): number;
-  below(x: number): number;
-}
-
-/** Tests a sample against an exact distribution. Null if the sample is empty. */
-export function ksOneSample(
-  sample: readonly number[],
-  distribution: DistributionFunction,
-): KolmogorovSmirnov | null {
-  if (sample.length === 0) return null;
-  const x = sorted(sample);
-  const n = x.length;
-  let distance = 0;
-  let at = x[0];
-  for (let i = 0; i < n; ) {
-    const start = i;
-    while (i < n && x[i] === x[start]) i++;
-    const before = Math.abs(start / n - distribution.below(x[start]));
-    const after = Math.abs(i / n - distribution.atOrBelow(x[start]));
-    const difference = Math.max(before, after);
-    if (difference > distance) {
-      distance = difference;
-      at = x[start];
-    }
-  }
-  return { distance, at, pValue: ksPValue(distance, n), effectiveN: n };
-}
-
-/** The empirical distribution of values with weights (a histogram's upper edges and counts). */
-export function empiricalDistribution(
-  values: readonly number[],
-  weights: readonly number[] = values.map(() => 1),
-): DistributionFunction {
-  const order = values.map((_, i) => i).sort((i, j) => values[i] - values[j]);
-  const x = order.map((i) => values[i]);
-  const cumulative: number[] = [];
-  let total = 0;
-  for (const i of order) {
-    total += weights[i];
-    cumulative.push(total);
-  }
-  /** Weight of the first `count` values as a share of all. */
-  const share = (count: number): number => (count === 0 ? 0 : cumulative[count - 1] / total);
-  return {
-    atOrBelow: (value) => share(firstIndexAbove(x, value)),
-    below: (value) => share(firstIndexAtOrAbove(x, value)),
-  };
-}
-
 /** Probability of a distance >= `distance` under the same distribution. */
 export function ksPValue(distance: number, effectiveN: number): number {
   const root = Math.sqrt(effectiveN);
   return kolmogorovTail((root + 0.12 + 0.11 / root) * distance);
-}
-
-/**
- * Returns the distance that equal distributions exceed with probability `alpha`:
- * sqrt(-ln(alpha/2)/2), corrected for n.
- */
-export function ksCriticalValue(effectiveN: number, alpha = 0.05): number {
-  const root = Math.sqrt(effectiveN);
-  return Math.sqrt(-log(alpha / 2) / 2) / (root + 0.12 + 0.11 / root);
 }
 
 /** Q(lambda) = 2 sum (-1)^(k-1) exp(-2 k^2 lambda^2). */
@@ -122,26 +62,4 @@ export function kolmogorovTail(lambda: number): number {
     sign = -sign;
   }
   return Math.min(1, Math.max(0, 2 * total));
-}
-
-function firstIndexAbove(x: readonly number[], value: number): number {
-  let low = 0;
-  let high = x.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (x[middle] <= value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-function firstIndexAtOrAbove(x: readonly number[], value: number): number {
-  let low = 0;
-  let high = x.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (x[middle] < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
