@@ -1,4 +1,4 @@
-/** The reference page of the providers' limits, instances and disks, from src/questions/plan/providers. */
+/** The reference page of the providers' limits, instances and disks. */
 
 import { formatUnit } from '../spec/units/index.ts';
 import {

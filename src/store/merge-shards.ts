@@ -149,7 +149,7 @@ function storeWith(key: string, shards: readonly StoredShard[]): DirectoryStore 
   return found?.store ?? null;
 }
 
-/** Copies the runs of the plans, which have these keys, into `folder`. Throws if a shard lacks one. */
+/** Copies each plan's run, which has its key in `keys`, into `folder`. Throws if one is missing. */
 export function mergeRuns(
   plans: readonly RunPlan[],
   keys: readonly string[],

@@ -22,7 +22,7 @@ import { UserError } from '../host/user-error.ts';
 import type { RunResult } from '../run/result.ts';
 import { decodeRun, encodeRun, type StoredRun } from '../run/result-codec.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
-import { migrateRun } from './migrate/migrate.ts';
+import { migrateRun } from './migrate/runs.ts';
 
 const RUNS_FOLDER = 'runs';
 const SUFFIX = '.json.gz';

@@ -11,7 +11,7 @@ import { UserError } from '../host/user-error.ts';
 import { contentKey } from '../run/create-run.ts';
 import type { RunPlan } from '../run/plan.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
-import { DEFAULTS_REVISION, migrateShard } from './migrate/migrate.ts';
+import { DEFAULTS_REVISION, migrateShard } from './migrate/scenarios.ts';
 import { writeStudyFile } from './replaceable.ts';
 import type { StoredFiles } from './stored-scenario.ts';
 

@@ -15,7 +15,7 @@ import { jsonText } from '../output/json.ts';
 import type { RunRemarks } from '../output/run-answer.ts';
 import { fromTaggedJson, toTaggedJson } from '../run/result-codec.ts';
 import { MODEL_REVISION } from '../run/version.ts';
-import { migrateAnswer } from './migrate/migrate.ts';
+import { migrateAnswer } from './migrate/answers.ts';
 
 export interface StoredAnswer {
   readonly tried: readonly { readonly point: number; readonly diagnosis: Diagnosis }[];

@@ -1,3 +1,4 @@
+/** Reads a scenario that was stored with its results, and the files that it references. */
 import { storedName, withMeasurements } from '../import/calibrate/measured-files.ts';
 import { profilesByName } from '../import/profiles/named.ts';
 import { knownConstants } from '../run/constants.ts';
@@ -6,7 +7,7 @@ import type { FileReader } from '../scenario/reader/distribution.ts';
 import { parseDiskProfile } from '../scenario/reader/profile.ts';
 import type { DiskProfile } from '../scenario/schema/value-types.ts';
 import { topLevelValues } from '../scenario/syntax/flow-style.ts';
-import { MANIFEST_SCENARIO } from './migrate/migrate.ts';
+import { MANIFEST_SCENARIO } from './migrate/scenarios.ts';
 
 /** The text of each file that a scenario references, by its name there. */
 export type StoredFiles = Readonly<Record<string, string>>;

@@ -7,7 +7,7 @@ import { suite } from 'uvu';
 import { type DiagnosedResults, FIXTURES } from '../../scripts/stored-data.ts';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { renderText } from '../../src/output/run-text.ts';
-import { migrateAnswer } from '../../src/store/migrate/migrate.ts';
+import { migrateAnswer } from '../../src/store/migrate/answers.ts';
 import { readResults } from '../../src/store/read-results.ts';
 import { summarizeSet } from '../../src/store/result-set.ts';
 import { assertShape } from '../support/shape.ts';

@@ -9,7 +9,7 @@ import type { Effect } from '../../src/analyze/advice/effects.ts';
 import { causesOfChange } from '../../src/analyze/causes/change-causes.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import { causeText } from '../../src/output/diagnosis/cause-text.ts';
-import { migrateRun } from '../../src/store/migrate/migrate.ts';
+import { migrateRun } from '../../src/store/migrate/runs.ts';
 import { openingText, verdictText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { adviceOf, diagnosisOf } from '../cli/typed-answers.ts';

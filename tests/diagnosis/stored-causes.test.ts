@@ -8,7 +8,7 @@ import { suite } from 'uvu';
 import { FIXTURES } from '../../scripts/stored-data.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import { decodeRun } from '../../src/run/result-codec.ts';
-import { migrateRun } from '../../src/store/migrate/migrate.ts';
+import { migrateRun } from '../../src/store/migrate/runs.ts';
 import { parsePrinted } from '../../src/store/stored-scenario.ts';
 import { ROOT } from '../cli/support.ts';
 import { assertShape } from '../support/shape.ts';

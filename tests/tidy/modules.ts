@@ -63,7 +63,7 @@ const SRC: readonly (readonly [name: string, ...uses: ('models' | 'node')[]])[] 
   ['src/analyze', 'models'],
   ['src/assess', 'models'],
   ['src/output', 'models'],
-  ['src/store', 'node'],
+  ['src/store', 'node', 'models'],
   ['src/questions', 'models'],
   ['src/sources', 'node'],
   ['src/cli', 'node'],

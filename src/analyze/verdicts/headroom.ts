@@ -1,3 +1,8 @@
+/**
+ * Ranks every bounded resource at one point by utilization, highest first: each host's cores,
+ * memory and disks, network interfaces and links, CPU quotas, API server seats, client rate limits,
+ * the nodes' image pulls and container runtimes, and the etcd database file.
+ */
 import { processOf } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { MetricSummary } from '../figures/measured.ts';

@@ -2,7 +2,7 @@
 
 import { latinHypercube, sobol } from '../../analyze/statistics/sampling.ts';
 import { UserError } from '../../host/user-error.ts';
-import { DEFAULTS_REVISION } from '../../store/migrate/migrate.ts';
+import { DEFAULTS_REVISION } from '../../store/migrate/scenarios.ts';
 import type { Sample, Shard, ShardFile, StoredSweep } from '../../store/shards.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { CommandLine } from '../command-line.ts';

@@ -1,0 +1,20 @@
+/** Reads the scenarios of manifests and shards with the defaults that they ran with. */
+import type { ParseOptions } from '../../scenario/experiments/parse-options.ts';
+import type { ShardFile } from '../shards.ts';
+import type { Before } from './before.ts';
+
+/** Shards up to 0.9.0 have no `defaults`, and ran with revision 1. */
+export const DEFAULTS_REVISION = 2;
+
+/**
+ * How to parse the scenario of a manifest. Up to 0.9.0 it leaves out fields whose default has
+ * changed since. Later releases print them all, so the former defaults never apply to theirs.
+ */
+export const MANIFEST_SCENARIO = {
+  hasRun: true,
+  hasFormerDefaults: true,
+} satisfies Partial<ParseOptions>;
+
+export function migrateShard(file: Before<ShardFile, 'defaults'>): ShardFile {
+  return { defaults: 1, ...file };
+}
