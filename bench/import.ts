@@ -3,7 +3,7 @@
  * larger, and on inputs past a limit, which it refuses.
  */
 import { stringify } from 'csv-stringify/sync';
-import { EXIT } from '../src/cli/exit-codes.ts';
+import { EXIT } from '../src/cli/terminal/exit-codes.ts';
 import { markdownTable } from '../src/output/render/markdown-table.ts';
 import { canMeasure, inTemporaryDirectory, measureCommand, WAVETANK } from './command.ts';
 import * as inputs from './import/inputs.ts';

@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Io, nodeIo } from '../src/cli/io.ts';
+import { type Io, nodeIo } from '../src/cli/terminal/io.ts';
 import { list, loadExperiment } from './generate-claims.ts';
 import { readTable } from './golden/tables.ts';
 

@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Io, nodeIo } from '../src/cli/io.ts';
+import { type Io, nodeIo } from '../src/cli/terminal/io.ts';
 import type { Experiment } from '../src/scenario/experiments/experiment.ts';
 import { experimentsWith, judgeFigure, list } from './generate-claims.ts';
 import type { Row } from './golden/tables.ts';

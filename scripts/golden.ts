@@ -13,9 +13,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parse } from 'yaml';
-import { COMPLETED_CODES, EXIT } from '../src/cli/exit-codes.ts';
-import { nodeIo, type Streams } from '../src/cli/io.ts';
 import { main } from '../src/cli/main.ts';
+import { COMPLETED_CODES, EXIT } from '../src/cli/terminal/exit-codes.ts';
+import { nodeIo, type Streams } from '../src/cli/terminal/io.ts';
 import { experimentNames, loadExperiment } from './generate-claims.ts';
 import { resultTable } from './golden/result-table.ts';
 import {

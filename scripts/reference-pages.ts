@@ -1,9 +1,9 @@
 /** The pages that generate-reference.ts writes. */
 
 import type { Argument, Command, Option } from 'commander';
-import { EXIT_TEXT } from '../src/cli/exit-codes.ts';
-import type { CommandIo } from '../src/cli/io.ts';
 import { createProgram } from '../src/cli/program.ts';
+import { EXIT_TEXT } from '../src/cli/terminal/exit-codes.ts';
+import type { CommandIo } from '../src/cli/terminal/io.ts';
 import { markdownTable } from '../src/output/render/markdown-table.ts';
 import { metricCatalog } from '../src/questions/list/metric-catalog.ts';
 import { referencePages } from '../src/scenario/help/reference.ts';

@@ -3,9 +3,10 @@
  * compilation. It stops at the first command that does not finish. A failed threshold does not stop
  * it.
  */
-import { COMPLETED_CODES } from '../src/cli/exit-codes.ts';
-import { nodeIo } from '../src/cli/io.ts';
+
 import { main } from '../src/cli/main.ts';
+import { COMPLETED_CODES } from '../src/cli/terminal/exit-codes.ts';
+import { nodeIo } from '../src/cli/terminal/io.ts';
 
 const commands: string[][] = JSON.parse(process.argv[2]);
 for (const argv of commands) {

@@ -3,8 +3,8 @@
  * flags and its code. Only the file of the command that is called is loaded.
  */
 import type { Command } from 'commander';
-import type { CommandIo } from './io.ts';
-import type { Finish } from './options.ts';
+import type { Finish } from './flags/options.ts';
+import type { CommandIo } from './terminal/io.ts';
 
 export interface ListedCommand {
   readonly name: string;

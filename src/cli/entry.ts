@@ -1,9 +1,9 @@
 #!/usr/bin/env node
-/** The command `wavetank`. */
-import { reportError } from './errors.ts';
-import { nodeIo } from './io.ts';
 import { main } from './main.ts';
-import { guardStreams } from './standard-streams.ts';
+/** The command `wavetank`. */
+import { reportError } from './terminal/errors.ts';
+import { nodeIo } from './terminal/io.ts';
+import { guardStreams } from './terminal/standard-streams.ts';
 
 const argv = process.argv.slice(2);
 const io = nodeIo();

@@ -1,15 +1,15 @@
 /** Runs the command line: takes argv and returns an exit code. Tests call it in-process. */
 
 import { type Command, CommanderError } from 'commander';
-import { CommandLine, type Correction } from './command-line.ts';
-import { correctionsText, flagNamesOf } from './corrections.ts';
-import { hidingCredentials } from './credentials.ts';
-import { reportError } from './errors.ts';
-import { EXIT } from './exit-codes.ts';
-import type { CommandIo, Io, Streams } from './io.ts';
-import type { Finish } from './options.ts';
+import { CommandLine, type Correction } from './arguments/command-line.ts';
+import { hidingCredentials } from './arguments/credentials.ts';
+import { correctionsText, flagNamesOf } from './corrections/print.ts';
+import type { Finish } from './flags/options.ts';
 import { createProgram } from './program.ts';
-import type { Printer, Reply } from './reply.ts';
+import { reportError } from './terminal/errors.ts';
+import { EXIT } from './terminal/exit-codes.ts';
+import type { CommandIo, Io, Streams } from './terminal/io.ts';
+import type { Printer, Reply } from './terminal/reply.ts';
 
 function definitionIn(program: Command | undefined, name: string): Command | undefined {
   return program?.commands.find((one) => one.name() === name);
@@ -43,7 +43,7 @@ export async function main(
     program = await createProgram({ ...io, early, typed }, finish, argv, io.out);
     // Help needs no renderer, so they load only when a command runs.
     program.hook('preAction', async (_, command) => {
-      printer = new (await import('./reply.ts')).Printer(io, command.opts());
+      printer = new (await import('./terminal/reply.ts')).Printer(io, command.opts());
     });
     if (argv.length === 0) {
       io.err(program.helpInformation());
@@ -57,7 +57,7 @@ export async function main(
     if (!(error instanceof CommanderError)) return reportError(error, argv, io);
     const command = definitionIn(program, argv[0]);
     if (command && error.code === 'commander.unknownOption')
-      corrections = (await import('./corrected-flags.ts')).correctedFlags(
+      corrections = (await import('./corrections/flags.ts')).correctedFlags(
         typed(),
         flagNamesOf(command),
       );

@@ -3,10 +3,10 @@ import { Command, Help } from 'commander';
 import { separatorWarnings } from '../../spec/units/index.ts';
 import { VERSION } from '../run/version.ts';
 import { COMMAND_GROUPS } from './command-list.ts';
-import { EXIT_TEXT } from './exit-codes.ts';
-import { layOutFlags, QUESTIONS_HELP } from './help.ts';
-import type { CommandIo } from './io.ts';
-import { addFidelityFlag, addGrowFlag, addShowFlag, type Finish } from './options.ts';
+import { layOutFlags, QUESTIONS_HELP } from './flags/help.ts';
+import { addFidelityFlag, addGrowFlag, addShowFlag, type Finish } from './flags/options.ts';
+import { EXIT_TEXT } from './terminal/exit-codes.ts';
+import type { CommandIo } from './terminal/io.ts';
 
 /** Formats help with the common commands. The others stay visible, so typos still find them. */
 function shortHelp(program: Command, helper: Help): string {

@@ -3,7 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from '../../scripts/build.mjs';
 import { webCommand } from '../../src/cli/commands/web.ts';
-import type { CommandIo } from '../../src/cli/io.ts';
+import type { CommandIo } from '../../src/cli/terminal/io.ts';
 
 export async function writePage(out: string, scenarioText?: string): Promise<void> {
   const folder = dirname(out);

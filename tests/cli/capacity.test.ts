@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Remedy } from '../../src/analyze/causes/cause.ts';
 import type { Headroom } from '../../src/analyze/verdicts/headroom.ts';
-import { durationNs } from '../../src/cli/options.ts';
+import { durationNs } from '../../src/cli/flags/options.ts';
 import { limitingCause } from '../../src/questions/plan/capacity/bottleneck.ts';
 import type { CapacityResult } from '../../src/questions/plan/capacity/result.ts';
 import { twoLevelSuite } from '../support/level.ts';

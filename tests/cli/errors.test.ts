@@ -1,9 +1,9 @@
 import * as assert from 'node:assert';
 import pc from 'picocolors';
 import { suite } from 'uvu';
-import { reportError } from '../../src/cli/errors.ts';
-import { nodeIo } from '../../src/cli/io.ts';
-import { ProgressDisplay } from '../../src/cli/progress.ts';
+import { reportError } from '../../src/cli/terminal/errors.ts';
+import { nodeIo } from '../../src/cli/terminal/io.ts';
+import { ProgressDisplay } from '../../src/cli/terminal/progress.ts';
 import { UserError } from '../../src/host/user-error.ts';
 import { RunFailure, type RunFailureData } from '../../src/run/failure.ts';
 

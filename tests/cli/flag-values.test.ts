@@ -1,7 +1,7 @@
 /** Flags read numbers and durations as scenarios do, and a refusal names its cause. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { durationNs, factorUpTo, integerBetween, percentOf } from '../../src/cli/options.ts';
+import { durationNs, factorUpTo, integerBetween, percentOf } from '../../src/cli/flags/options.ts';
 import { assertNames } from '../support/names.ts';
 import { wordingOf } from '../support/wording.ts';
 import { call } from './support.ts';

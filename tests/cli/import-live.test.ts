@@ -4,7 +4,7 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { sourceIo } from '../../src/cli/source-io.ts';
+import { sourceIo } from '../../src/cli/terminal/source-io.ts';
 import { filesBelow } from '../../src/host/directory.ts';
 import { readTextChunks } from '../../src/host/files.ts';
 import { roleYaml } from '../../src/sources/kubectl/resources.ts';

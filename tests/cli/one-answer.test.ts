@@ -4,7 +4,7 @@ import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { type OutputFormat, Printer } from '../../src/cli/reply.ts';
+import { type OutputFormat, Printer } from '../../src/cli/terminal/reply.ts';
 import { paragraphs, span } from '../../src/output/answer.ts';
 import { causeText } from '../../src/output/diagnosis/cause-text.ts';
 import { above, assertShape, including, lacking } from '../support/shape.ts';

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { type LoadOptions, parseFile } from '../../src/cli/load.ts';
 import { parseScenario as parseInLibrary } from '../../src/index.ts';
 import { bundledCluster } from '../../src/questions/plan/size/bundled-cluster.ts';
 import { demandsOf } from '../../src/questions/plan/size/bundled-demands.ts';
 import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { memberDisks } from '../../src/scenario/resolve/disks.ts';
 import { askedIn } from '../../src/scenario/settings/asked.ts';
+import { type LoadOptions, parseFile } from '../../src/sources/files/parse-file.ts';
 import { call, temporaryFolder } from './support.ts';
 import { assertRefused } from './typed-answers.ts';
 

@@ -12,8 +12,8 @@ import {
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { suite } from 'uvu';
-import { execute } from '../../src/cli/execute.ts';
-import { loadScenario } from '../../src/cli/load.ts';
+import { loadScenario } from '../../src/cli/inputs/load.ts';
+import { execute } from '../../src/cli/running/execute.ts';
 import { createExecutor } from '../../src/executor/create-executor.ts';
 import { killable } from '../../src/host/signals.ts';
 import { plansOf } from '../../src/questions/cases/read.ts';

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import pc from 'picocolors';
-import type { Streams } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
-import type { Reply } from '../../src/cli/reply.ts';
+import type { Streams } from '../../src/cli/terminal/io.ts';
+import type { Reply } from '../../src/cli/terminal/reply.ts';
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 

@@ -2,11 +2,11 @@ import * as assert from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { CommandLine } from '../../src/cli/command-line.ts';
+import { CommandLine } from '../../src/cli/arguments/command-line.ts';
 import { COMMAND_GROUPS } from '../../src/cli/command-list.ts';
-import { EXIT_TEXT } from '../../src/cli/exit-codes.ts';
-import { wantsColor } from '../../src/cli/io.ts';
-import { formatDuration } from '../../src/cli/progress.ts';
+import { EXIT_TEXT } from '../../src/cli/terminal/exit-codes.ts';
+import { wantsColor } from '../../src/cli/terminal/io.ts';
+import { formatDuration } from '../../src/cli/terminal/progress.ts';
 import { VERSION } from '../../src/run/version.ts';
 import { call, ROOT } from './support.ts';
 

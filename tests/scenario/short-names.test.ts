@@ -5,7 +5,7 @@ import { quantile } from '../../engine/dist/index.ts';
 import { pairBetween } from '../../models/network/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
-import { QUESTIONS_HELP } from '../../src/cli/help.ts';
+import { QUESTIONS_HELP } from '../../src/cli/flags/help.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { networkHosts } from '../../src/run/setup/network-hosts.ts';
 import { NodeInterfaces } from '../../src/run/setup/node-interfaces.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { claimsPage, experimentNames, judgeClaim } from '../../scripts/generate-claims.ts';
 import { INDEX, indexPage } from '../../scripts/generate-index.ts';
-import { nodeIo } from '../../src/cli/io.ts';
+import { nodeIo } from '../../src/cli/terminal/io.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const test = suite('claims');

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { symptomSection, symptomsPage } from '../../scripts/generate-symptoms.ts';
-import { nodeIo } from '../../src/cli/io.ts';
+import { nodeIo } from '../../src/cli/terminal/io.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const test = suite('symptoms');

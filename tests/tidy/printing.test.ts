@@ -35,7 +35,9 @@ function checkPrinting(file: SourceFile): Finding[] {
   };
   return nodes(file.tree)
     .filter(prints)
-    .map((node) => finding(file, node, 'return a Reply: only src/cli/reply.ts prints results'));
+    .map((node) =>
+      finding(file, node, 'return a Reply: only src/cli/terminal/reply.ts prints results'),
+    );
 }
 
 test('no command prints or renders its own result', () => {

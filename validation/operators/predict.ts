@@ -8,8 +8,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
-import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
+import { nodeIo } from '../../src/cli/terminal/io.ts';
 import {
   crashFigures,
   type ExtraLoad,

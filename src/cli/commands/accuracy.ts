@@ -13,11 +13,11 @@ import { validationCsv } from '../../questions/accuracy/tables.ts';
 import { etcdRunConstants } from '../../run/constants.ts';
 import { readMeasurements } from '../../sources/files/measurement-folder.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { durationNs, examples, type Finish, integerBetween } from '../options.ts';
-import { ProgressDisplay } from '../progress.ts';
-import type { Reply } from '../reply.ts';
+import { durationNs, examples, type Finish, integerBetween } from '../flags/options.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import { ProgressDisplay } from '../terminal/progress.ts';
+import type { Reply } from '../terminal/reply.ts';
 
 export interface AccuracyCommandOptions {
   readonly data?: string;

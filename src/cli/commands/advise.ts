@@ -8,9 +8,8 @@ import { adviceAnswer, remedyAnswer } from '../../questions/cases/advise/answer.
 import { type AdviceOptions, askAdvice } from '../../questions/cases/advise/ask.ts';
 import { adviceJson } from '../../questions/cases/advise/result.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
-import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
-import type { CommandLine } from '../command-line.ts';
-import type { CommandIo } from '../io.ts';
+import type { CommandLine } from '../arguments/command-line.ts';
+import { type TakesBenchmarks, withClusters } from '../flags/benchmarks.ts';
 import {
   detailsOption,
   examples,
@@ -21,9 +20,11 @@ import {
   seedText,
   setOption,
   withExecutor,
-} from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
-import { loadCluster, onlyCase, studyIn } from '../workbench/study.ts';
+} from '../flags/options.ts';
+import { loadCluster, onlyCase } from '../inputs/one-scenario.ts';
+import { studyIn } from '../running/study.ts';
+import type { CommandIo } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 export interface AdviseCommandOptions extends TakesBenchmarks {
   readonly set: readonly string[];

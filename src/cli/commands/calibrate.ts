@@ -13,12 +13,12 @@ import { calibrationAnswer } from '../../questions/calibrate/answer.ts';
 import { readPasted } from '../../sources/files/pasted-files.ts';
 import type { SourceOptions } from '../../sources/observation.ts';
 import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
-import { CommandLine } from '../command-line.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { durationNs, examples, type Finish } from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
-import { withScrapes } from '../source-options.ts';
+import { CommandLine } from '../arguments/command-line.ts';
+import { withScrapes } from '../flags/metric-sources.ts';
+import { durationNs, examples, type Finish } from '../flags/options.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 export interface CalibrateCommandOptions extends Pick<SourceOptions, 'elapsed' | 'label'> {
   readonly out?: string;

@@ -11,8 +11,7 @@ import {
   capacityEstimateLine,
   capacityPictures,
 } from '../../questions/plan/capacity/answer.ts';
-import type { Tried } from '../../questions/plan/capacity/ask.ts';
-import { askCapacity } from '../../questions/plan/capacity/ask.ts';
+import { askCapacity, type Tried } from '../../questions/plan/capacity/ask.ts';
 import {
   type CapacityQuery,
   capacityQuestions,
@@ -20,14 +19,11 @@ import {
 } from '../../questions/plan/capacity/question.ts';
 import { capacityFile } from '../../questions/plan/capacity/table.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
+import { refuseOtherGrowth } from '../../sources/files/node-count.ts';
 import { writeAnswerFiles } from '../../store/answer-files.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
 import type { ResultSet } from '../../store/result-set.ts';
-import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
-import { printCluster } from '../cluster-banner.ts';
-import { withExtras } from '../extra-outputs.ts';
-import type { CommandIo } from '../io.ts';
-import { refuseOtherGrowth } from '../node-count.ts';
+import { type TakesBenchmarks, withBenchmarks } from '../flags/benchmarks.ts';
 import {
   ALL_FORMATS,
   examples,
@@ -37,8 +33,7 @@ import {
   placesOf,
   withExecutor,
   withPlaces,
-} from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
+} from '../flags/options.ts';
 import {
   bracketPrinter,
   estimatePrinter,
@@ -46,8 +41,13 @@ import {
   type PlanFlags,
   planOptions,
   withPlanFlags,
-} from '../workbench/plan-flags.ts';
-import { scenarioReader, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
+} from '../flags/plans.ts';
+import { printCluster } from '../inputs/cluster-banner.ts';
+import { scenarioReader } from '../inputs/one-scenario.ts';
+import { withExtras } from '../replies/extra-outputs.ts';
+import { studyIn, type WorkbenchOptions } from '../running/study.ts';
+import type { CommandIo } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 export interface CapacityCommandOptions
   extends TakesBenchmarks,

@@ -13,9 +13,7 @@ import { AVERAGING_S } from '../../questions/import/ask.ts';
 import type { RunResult } from '../../run/result.ts';
 import { loadObservation, type SourceOptions } from '../../sources/observation.ts';
 import { readResults } from '../../store/read-results.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { loadScenario } from '../load.ts';
+import { withSource } from '../flags/metric-sources.ts';
 import {
   detailsOption,
   examples,
@@ -24,11 +22,13 @@ import {
   seedText,
   setOption,
   withExecutor,
-} from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
-import { withRunner } from '../runner.ts';
-import { sourceIo } from '../source-io.ts';
-import { withSource } from '../source-options.ts';
+} from '../flags/options.ts';
+import { loadScenario } from '../inputs/load.ts';
+import { withRunner } from '../running/runner.ts';
+import { EXIT, type ExitCode } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
+import { sourceIo } from '../terminal/source-io.ts';
 
 export interface CompareClusterOptions extends SourceOptions {
   readonly set: readonly string[];

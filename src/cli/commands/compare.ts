@@ -23,11 +23,7 @@ import { WarmUps } from '../../questions/cases/warm-ups.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
 import { type ResultSet, summarizeSet } from '../../store/result-set.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
-import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
-import { printCluster } from '../cluster-banner.ts';
-import { EXIT } from '../exit-codes.ts';
-import { withExtras } from '../extra-outputs.ts';
-import type { CommandIo, Io } from '../io.ts';
+import { type TakesBenchmarks, withBenchmarks } from '../flags/benchmarks.ts';
 import {
   ALL_FORMATS,
   antitheticOption,
@@ -44,10 +40,14 @@ import {
   splitOverrides,
   withExecutor,
   withPlaces,
-} from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
-import { allOf, readSetting } from '../workbench/settings.ts';
-import { studyIn, type WorkbenchOptions } from '../workbench/study.ts';
+} from '../flags/options.ts';
+import { printCluster } from '../inputs/cluster-banner.ts';
+import { allOf, readSetting } from '../inputs/compared.ts';
+import { withExtras } from '../replies/extra-outputs.ts';
+import { studyIn, type WorkbenchOptions } from '../running/study.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { CommandIo, Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 export interface CompareCommandOptions extends TakesBenchmarks, WorkbenchOptions, ExtraOutputs {
   readonly metric: readonly string[];

@@ -3,8 +3,8 @@
 import type { Command } from 'commander';
 import { speedReport } from '../../questions/cpu-speed/answer.ts';
 import { benchmarkRoundsUs } from '../../sources/cpu-benchmark.ts';
-import type { Io } from '../io.ts';
-import { examples, type Finish } from '../options.ts';
+import { examples, type Finish } from '../flags/options.ts';
+import type { Io } from '../terminal/io.ts';
 
 const SAMPLES = 7;
 const SAMPLE_US = 1_250_000;

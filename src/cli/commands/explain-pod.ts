@@ -4,10 +4,10 @@ import { missingPodText, podAnswer } from '../../questions/explain-pod/answer.ts
 import { findPod } from '../../questions/explain-pod/ask.ts';
 import type { PodRun } from '../../questions/explain-pod/result.ts';
 import { readPodTable } from '../../store/pod-table.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { examples, type Finish, integerBetween } from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
+import { examples, type Finish, integerBetween } from '../flags/options.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 function explainPodCommand(
   folder: string,

@@ -6,10 +6,10 @@ import { calibrateCodes } from '../../import/text/problems.ts';
 import { FIGURE_WORDS, figuresNamed } from '../../scenario/fields/figure-names.ts';
 import { explain } from '../../scenario/help/explain.ts';
 import { shortNameOf } from '../../scenario/short-names/table.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { examples, type Finish } from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
+import { examples, type Finish } from '../flags/options.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 /** Generic explanations, by code prefix, for errors whose message already has the details. */
 const FAMILIES: readonly (readonly [string, string])[] = [

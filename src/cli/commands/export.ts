@@ -9,9 +9,9 @@ import {
   START_DEFAULT_S,
 } from '../../store/exports/export-kinds.ts';
 import { type ExportedRun, exportResults } from '../../store/exports/exports.ts';
-import type { Io } from '../io.ts';
-import { examples, type Finish, integerBetween } from '../options.ts';
-import type { Reply } from '../reply.ts';
+import { examples, type Finish, integerBetween } from '../flags/options.ts';
+import type { Io } from '../terminal/io.ts';
+import type { Reply } from '../terminal/reply.ts';
 
 export interface ExportCommandOptions extends ExportedRun {
   readonly out: readonly Export[];

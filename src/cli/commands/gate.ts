@@ -9,6 +9,8 @@ import { githubAnnotations } from '../../questions/gate/answer/annotations.ts';
 import { type CheckReport, checkAnswer, checkMarkdown } from '../../questions/gate/answer/ci.ts';
 import { gateJson } from '../../questions/gate/answer/json.ts';
 import { type ReportFlags, reportFiles } from '../../questions/gate/answer/reports.ts';
+import type { WrittenOptions } from '../../questions/gate/as-written.ts';
+import { judgeAsWritten } from '../../questions/gate/as-written.ts';
 import { askGate, type GateQuestion, tolerancesOf } from '../../questions/gate/ask.ts';
 import type { SelectionFlags } from '../../questions/gate/clusters.ts';
 import { gateStatus } from '../../questions/gate/judge/baseline.ts';
@@ -18,13 +20,8 @@ import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { type InputFlags, readGateInputs } from '../../sources/gate/inputs.ts';
 import { appendSummary, removeEarlierVerdicts, writeErrorReports } from '../../store/gate-files.ts';
 import { writeStudyFile } from '../../store/replaceable.ts';
-import { withBenchmarks } from '../benchmark/flags.ts';
-import type { CommandLine } from '../command-line.ts';
-import { reportError } from '../errors.ts';
-import { judgeAsWritten, type WrittenFlags } from '../gate/as-written.ts';
-import { ErrorLog } from '../gate/error-log.ts';
-import { GateSimulation } from '../gate/simulation.ts';
-import type { CommandIo, Io } from '../io.ts';
+import type { CommandLine } from '../arguments/command-line.ts';
+import { withBenchmarks } from '../flags/benchmarks.ts';
 import {
   collect,
   detailsOption,
@@ -38,12 +35,25 @@ import {
   seedText,
   setOption,
   withExecutor,
-} from '../options.ts';
-import { withRendering } from '../render-options.ts';
-import type { CommandOutcome, OutputFormat, Reply } from '../reply.ts';
-import { sourceIo } from '../source-io.ts';
+} from '../flags/options.ts';
+import { withRendering } from '../flags/rendering.ts';
+import type { WrittenFlags } from '../inputs/gate-sides.ts';
+import { readWrittenSides } from '../inputs/gate-sides.ts';
+import type { SimulationFlags } from '../running/gate-simulation.ts';
+import { GateSimulation } from '../running/gate-simulation.ts';
+import { ErrorLog } from '../terminal/error-log.ts';
+import { reportError } from '../terminal/errors.ts';
+import type { CommandIo, Io } from '../terminal/io.ts';
+import type { CommandOutcome, OutputFormat, Reply } from '../terminal/reply.ts';
+import { sourceIo } from '../terminal/source-io.ts';
 
-export interface GateCommandOptions extends WrittenFlags, InputFlags, ClusterFlags, SelectionFlags {
+export interface GateCommandOptions
+  extends WrittenFlags,
+    WrittenOptions,
+    SimulationFlags,
+    InputFlags,
+    ClusterFlags,
+    SelectionFlags {
   readonly output?: OutputFormat;
   readonly strict?: boolean;
   readonly tolerance: readonly string[];
@@ -77,7 +87,8 @@ function judged(
   const question: GateQuestion = {
     ...options,
     needsDurations: (given.benchmark ?? given.bencher) !== undefined,
-    judgeAsWritten: () => judgeAsWritten(inputs.head, inputs.base, options, simulation, io),
+    judgeAsWritten: () =>
+      judgeAsWritten(readWrittenSides(inputs, options, simulation, io), options, simulation, io),
     onStandard: (before, after) =>
       simulation.write([after], [before], typed.repeated(shownOptions(options, [after]).set).text),
   };

@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
-import { type ClusterImport } from '../../import/dump/import-cluster.ts';
+import type { ClusterImport } from '../../import/dump/import-cluster.ts';
 import type { Diagnostic } from '../../import/text/diagnostics.ts';
 import { listed } from '../../import/text/listed.ts';
 import { jsonText } from '../../output/json.ts';
@@ -20,18 +20,18 @@ import { roleYaml } from '../../sources/kubectl/resources.ts';
 import { checkSavable } from '../../sources/kubectl/saved.ts';
 import { isAddress } from '../../sources/prometheus/address.ts';
 import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
-import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
-import { importBenchmark } from '../benchmark/import.ts';
-import { CommandLine } from '../command-line.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { printNotes } from '../notes.ts';
-import { durationNs, examples, type Finish, setOption } from '../options.ts';
-import { withRendering } from '../render-options.ts';
-import type { CommandOutcome, Reply } from '../reply.ts';
-import { runFit } from '../run-fit.ts';
-import { sourceIo } from '../source-io.ts';
-import { sourceLine, withSource } from '../source-options.ts';
+import { CommandLine } from '../arguments/command-line.ts';
+import { type TakesBenchmarks, withBenchmarks } from '../flags/benchmarks.ts';
+import { sourceLine, withSource } from '../flags/metric-sources.ts';
+import { durationNs, examples, type Finish, setOption } from '../flags/options.ts';
+import { withRendering } from '../flags/rendering.ts';
+import { importBenchmark } from '../replies/benchmark-import.ts';
+import { runFit } from '../running/run-fit.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import { printNotes } from '../terminal/notes.ts';
+import type { CommandOutcome, Reply } from '../terminal/reply.ts';
+import { sourceIo } from '../terminal/source-io.ts';
 
 export interface ImportCommandOptions
   extends TakesBenchmarks,

@@ -4,10 +4,10 @@ import { type Command, Option } from 'commander';
 import { createTextFile } from '../../host/files.ts';
 import { span } from '../../output/answer.ts';
 import { initTemplate, type TemplateName } from '../../scenario/help/template.ts';
-import { CommandLine } from '../command-line.ts';
-import type { Io } from '../io.ts';
-import { examples, type Finish } from '../options.ts';
-import type { Reply } from '../reply.ts';
+import { CommandLine } from '../arguments/command-line.ts';
+import { examples, type Finish } from '../flags/options.ts';
+import type { Io } from '../terminal/io.ts';
+import type { Reply } from '../terminal/reply.ts';
 
 function initCommand(file: string, template: TemplateName): Reply {
   if (file === '-') return { raw: initTemplate(template) };

@@ -11,10 +11,10 @@ import { CLUSTERS } from '../../questions/plan/size/profiles.ts';
 import { latencyBasisOf } from '../../scenario/resolve/latency-basis.ts';
 import { SHORT_NAMES } from '../../scenario/short-names/table.ts';
 import { exampleFiles, experimentFile, experimentNames } from '../../sources/bundled.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { examples, type Finish } from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
+import { examples, type Finish } from '../flags/options.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 const SECTIONS: Readonly<Record<string, { title: string; entries: (io: Io) => LibraryEntry[] }>> = {
   names: {

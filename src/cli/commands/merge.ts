@@ -3,9 +3,9 @@
 import type { Command } from 'commander';
 import { Interrupted } from '../../host/interrupted.ts';
 import { plansOf } from '../../questions/cases/read.ts';
-import type { SimulatedCases } from '../../questions/cases/simulate.ts';
-import { simulateCases, storedRuns } from '../../questions/cases/simulate.ts';
+import { type SimulatedCases, simulateCases, storedRuns } from '../../questions/cases/simulate.ts';
 import { sweepResultOf } from '../../questions/cases/sweep.ts';
+import type { Loaded } from '../../sources/files/parse-file.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { mergeRuns, originText, readShards, storedKeys } from '../../store/merge-shards.ts';
 import { claimResults } from '../../store/result-directory.ts';
@@ -13,9 +13,6 @@ import { defaultFolder } from '../../store/result-files.ts';
 import { type DirectoryStore, isSameOrigin, THIS_VERSION } from '../../store/run-store.ts';
 import { keysOf, runsHash } from '../../store/shards.ts';
 import { storeAnswer } from '../../store/stored-answer.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import type { Loaded } from '../load.ts';
 import {
   detailsOption,
   examples,
@@ -23,13 +20,15 @@ import {
   fileNames,
   placesOf,
   withPlaces,
-} from '../options.ts';
-import { ProgressDisplay } from '../progress.ts';
-import type { CommandOutcome } from '../reply.ts';
-import { withRunner } from '../runner.ts';
-import { checkFileNames, withExports } from '../workbench/case-replies.ts';
-import { loadSweep, shardCommand, sweepCommandLine } from '../workbench/sweep-plan.ts';
-import { sweepReply, writeSweep } from '../workbench/sweep-results.ts';
+} from '../flags/options.ts';
+import { loadSweep, shardCommand, sweepCommandLine } from '../inputs/sweep-plan.ts';
+import { checkFileNames, withExports } from '../replies/cases.ts';
+import { sweepReply, writeSweep } from '../replies/sweep.ts';
+import { withRunner } from '../running/runner.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import { ProgressDisplay } from '../terminal/progress.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 export interface MergeCommandOptions extends ExtraOutputs {
   readonly out?: string;

@@ -8,15 +8,15 @@ import { askPostmortem, beforeIncident, observedIncident } from '../../questions
 import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { loadObservation, type SourceOptions } from '../../sources/observation.ts';
 import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { CommandIo } from '../io.ts';
-import { loadScenario } from '../load.ts';
-import { examples, type Finish, seedText, setOption, withExecutor } from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
-import { runFit } from '../run-fit.ts';
-import { withRunner } from '../runner.ts';
-import { sourceIo } from '../source-io.ts';
-import { unixSeconds, withSource } from '../source-options.ts';
+import { unixSeconds, withSource } from '../flags/metric-sources.ts';
+import { examples, type Finish, seedText, setOption, withExecutor } from '../flags/options.ts';
+import { loadScenario } from '../inputs/load.ts';
+import { runFit } from '../running/run-fit.ts';
+import { withRunner } from '../running/runner.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { CommandIo } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
+import { sourceIo } from '../terminal/source-io.ts';
 
 export interface PostmortemOptions extends SourceOptions {
   readonly fromPrometheus: readonly string[];

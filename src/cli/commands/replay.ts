@@ -13,15 +13,17 @@ import {
   scenarioWith,
 } from '../../questions/replay/ask.ts';
 import { replayOutcome } from '../../questions/replay/result.ts';
+import type { Loaded } from '../../sources/files/parse-file.ts';
 import { readTraceFiles } from '../../sources/trace.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { CommandIo, Io } from '../io.ts';
-import { type Loaded, loadScenario } from '../load.ts';
-import { durationNs, examples, type Finish, factorUpTo, placesOf } from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
-import { sourceIo } from '../source-io.ts';
-import { checkFileNames } from '../workbench/case-replies.ts';
-import { type RunCommandOptions, runLoaded, withRunOptions } from './run.ts';
+import { durationNs, examples, type Finish, factorUpTo, placesOf } from '../flags/options.ts';
+import { withRunOptions } from '../flags/runs.ts';
+import { loadScenario } from '../inputs/load.ts';
+import { checkFileNames } from '../replies/cases.ts';
+import { type RunCommandOptions, runLoaded } from '../replies/run.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { CommandIo, Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
+import { sourceIo } from '../terminal/source-io.ts';
 
 export interface ReplayCommandOptions extends RunCommandOptions {
   readonly nodes?: string;

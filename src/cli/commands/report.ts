@@ -4,9 +4,9 @@ import type { Command } from 'commander';
 import type { Export } from '../../store/exports/export-kinds.ts';
 import { exportResults, plots, reportInput } from '../../store/exports/exports.ts';
 import { readResults } from '../../store/read-results.ts';
-import type { Io } from '../io.ts';
-import { examples, type Finish } from '../options.ts';
-import type { Reply } from '../reply.ts';
+import { examples, type Finish } from '../flags/options.ts';
+import type { Io } from '../terminal/io.ts';
+import type { Reply } from '../terminal/reply.ts';
 
 export interface ReportCommandOptions {
   readonly out?: string;

@@ -14,10 +14,8 @@ import { type Reviewed, review } from '../../questions/review/ask.ts';
 import { drillVerdict } from '../../questions/review/drill-blocks.ts';
 import type { ReviewedDrill } from '../../questions/review/result.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
-import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
-import { printCluster } from '../cluster-banner.ts';
-import type { CommandLine } from '../command-line.ts';
-import type { CommandIo } from '../io.ts';
+import type { CommandLine } from '../arguments/command-line.ts';
+import { type TakesBenchmarks, withClusters } from '../flags/benchmarks.ts';
 import {
   detailsOption,
   durationNs,
@@ -29,9 +27,12 @@ import {
   seedText,
   setOption,
   withExecutor,
-} from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
-import { loadCluster, onlyCase, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
+} from '../flags/options.ts';
+import { printCluster } from '../inputs/cluster-banner.ts';
+import { loadCluster, onlyCase } from '../inputs/one-scenario.ts';
+import { studyIn, type WorkbenchOptions } from '../running/study.ts';
+import type { CommandIo } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 export interface ReviewCommandOptions extends WorkbenchOptions, TakesBenchmarks {
   readonly set: readonly string[];

@@ -3,8 +3,8 @@
 import type { Command } from 'commander';
 import { jsonText } from '../../output/json.ts';
 import { jsonSchema } from '../../scenario/help/json-schema.ts';
-import type { Io } from '../io.ts';
-import { examples, type Finish } from '../options.ts';
+import { examples, type Finish } from '../flags/options.ts';
+import type { Io } from '../terminal/io.ts';
 
 export function define(command: Command, _: Io, finish: Finish): void {
   command

@@ -7,20 +7,24 @@ import { jsonText } from '../../output/json.ts';
 import { growthPictures } from '../../questions/plan/pictures/growth.ts';
 import { sizePictures, sizesAnswer } from '../../questions/plan/size/answer.ts';
 import { findSize } from '../../questions/plan/size/ask.ts';
-import type { SizeChoice } from '../../questions/plan/size/clusters.ts';
-import { clustersOfFile, clustersOfProfile } from '../../questions/plan/size/clusters.ts';
+import {
+  clustersOfFile,
+  clustersOfProfile,
+  type SizeChoice,
+} from '../../questions/plan/size/clusters.ts';
 import type { PodCount } from '../../questions/plan/size/pod-count.ts';
 import { PROFILES } from '../../questions/plan/size/profiles.ts';
-import type { SizeResult } from '../../questions/plan/size/result.ts';
-import { joinedSizes, verdictAsWritten } from '../../questions/plan/size/result.ts';
+import {
+  joinedSizes,
+  type SizeResult,
+  verdictAsWritten,
+} from '../../questions/plan/size/result.ts';
 import { sizeFile } from '../../questions/plan/size/table.ts';
 import { sizeEstimateLine } from '../../questions/plan/size/text/screen.ts';
 import { initTemplate } from '../../scenario/help/template.ts';
 import { writeAnswerFiles } from '../../store/answer-files.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
-import { runsInsteadOfSize, setsHosts } from '../corrected-flags.ts';
-import { withExtras } from '../extra-outputs.ts';
-import type { CommandIo } from '../io.ts';
+import { runsInsteadOfSize, setsHosts } from '../corrections/flags.ts';
 import {
   examples,
   type Finish,
@@ -29,16 +33,19 @@ import {
   placesOf,
   withExecutor,
   withPlaces,
-} from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
+} from '../flags/options.ts';
 import {
   estimatePrinter,
   PLAN_EXITS,
   type PlanFlags,
   planOptions,
   withPlanFlags,
-} from '../workbench/plan-flags.ts';
-import { scenarioReader, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
+} from '../flags/plans.ts';
+import { scenarioReader } from '../inputs/one-scenario.ts';
+import { withExtras } from '../replies/extra-outputs.ts';
+import { studyIn, type WorkbenchOptions } from '../running/study.ts';
+import type { CommandIo } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 export interface SizeCommandOptions extends WorkbenchOptions, PlanFlags, ExtraOutputs, SizeChoice {
   readonly hosts?: string;

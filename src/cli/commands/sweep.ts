@@ -11,9 +11,9 @@ import { explained } from '../../questions/cases/explain.ts';
 import { plansOf } from '../../questions/cases/read.ts';
 import type { UntilOptions } from '../../questions/cases/seeds.ts';
 import { simulateCases } from '../../questions/cases/simulate.ts';
-import type { SweepResult } from '../../questions/cases/sweep.ts';
-import { sweepResultOf } from '../../questions/cases/sweep.ts';
+import { type SweepResult, sweepResultOf } from '../../questions/cases/sweep.ts';
 import { withoutUnreadValues } from '../../scenario/resolve/unread-values.ts';
+import type { Loaded } from '../../sources/files/parse-file.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { claimResults, tellReplaced } from '../../store/result-directory.ts';
 import { defaultFolder } from '../../store/result-files.ts';
@@ -27,11 +27,7 @@ import {
   writeShardFile,
 } from '../../store/shards.ts';
 import { storeAnswer } from '../../store/stored-answer.ts';
-import { withBenchmarks } from '../benchmark/flags.ts';
-import { printCluster } from '../cluster-banner.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { CommandIo, Io } from '../io.ts';
-import type { Loaded } from '../load.ts';
+import { withBenchmarks } from '../flags/benchmarks.ts';
 import {
   antitheticOption,
   collect,
@@ -49,12 +45,15 @@ import {
   withExecutor,
   withPlaces,
   withUntil,
-} from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
-import { type Runner, withRunner } from '../runner.ts';
-import { checkFileNames, earlyVerdicts, withExports } from '../workbench/case-replies.ts';
-import { loadSweep, type SweepPlan, sweepCommandLine } from '../workbench/sweep-plan.ts';
-import { sweepReply, writeSweep } from '../workbench/sweep-results.ts';
+} from '../flags/options.ts';
+import { printCluster } from '../inputs/cluster-banner.ts';
+import { loadSweep, type SweepPlan, sweepCommandLine } from '../inputs/sweep-plan.ts';
+import { checkFileNames, earlyVerdicts, withExports } from '../replies/cases.ts';
+import { sweepReply, writeSweep } from '../replies/sweep.ts';
+import { type Runner, withRunner } from '../running/runner.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { CommandIo, Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 export interface SweepCommandOptions extends SweepPlan, UntilOptions, TryOptions, ExtraOutputs {
   readonly out?: string;

@@ -12,13 +12,14 @@ import {
   scenariosOf,
   withoutEffect,
 } from '../../questions/validate/ask.ts';
-import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
-import { printProblems, reportError } from '../errors.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { parseFile } from '../load.ts';
-import { examples, type Finish, setOption } from '../options.ts';
-import type { Reply } from '../reply.ts';
+import { parseFile } from '../../sources/files/parse-file.ts';
+import { type TakesBenchmarks, withBenchmarks } from '../flags/benchmarks.ts';
+import { examples, type Finish, setOption } from '../flags/options.ts';
+import { problemsOf } from '../inputs/load.ts';
+import { printProblems, reportError } from '../terminal/errors.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import type { Reply } from '../terminal/reply.ts';
 
 export interface ValidateCommandOptions extends TakesBenchmarks {
   readonly set: readonly string[];
@@ -39,7 +40,7 @@ function validateFile(
     const quick = full.experiment === null ? null : parseFile(file, { ...options, quick: true });
     const scenarios = scenariosOf(full);
     const problems = [
-      ...full.problems,
+      ...problemsOf(full, file),
       ...(quick?.problems ?? []),
       ...implausible(scenarios, full.text, file, catalog),
     ];

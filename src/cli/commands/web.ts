@@ -11,10 +11,10 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { withoutUnreadValues } from '../../scenario/resolve/unread-values.ts';
 import { readerBeside } from '../../sources/files/scenario-file.ts';
 import { writeStudyFile } from '../../store/replaceable.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { CommandIo, Io } from '../io.ts';
-import { examples, type Finish, integerBetween } from '../options.ts';
-import type { CommandOutcome } from '../reply.ts';
+import { examples, type Finish, integerBetween } from '../flags/options.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { CommandIo, Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
 
 const SCRIPT_BYTES_MAX = 32 * 1024 * 1024;
 /** The page stores the scenario in its URL, which browsers limit to 2 MB. */

@@ -3,9 +3,9 @@
 import type { Command } from 'commander';
 import { redis } from '../../executor/create-executor.ts';
 import { coreCount } from '../../executor/threads.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { examples, type Finish, integerBetween, JOBS_MAX, redisAddress } from '../options.ts';
+import { examples, type Finish, integerBetween, JOBS_MAX, redisAddress } from '../flags/options.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
 
 export interface WorkerCommandOptions {
   readonly executor: string;

@@ -2,8 +2,10 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { AskedCase } from '../../assess/asked-case.ts';
+import { UserError } from '../../host/user-error.ts';
 import type { PlanOptions, RunPlan } from '../../run/plan.ts';
 import { planRuns } from '../../run/plan.ts';
+import { withSeeds } from '../../scenario/derived/seeds.ts';
 import type { Experiment } from '../../scenario/experiments/experiment.ts';
 import { expandExperiment } from '../../scenario/experiments/experiment.ts';
 import type { ParseOptions } from '../../scenario/experiments/parse-options.ts';
@@ -85,4 +87,21 @@ export function plansOf(
 ): RunPlan[] {
   const scenarios = points.map((point) => point.scenario);
   return planRuns(scenarios, { queue, verify, antithetic });
+}
+
+/** Pairs need a fixed, even number of runs. */
+export function inAntitheticPairs<Asked extends AskedCases>(asked: Asked, file: string): Asked {
+  const points = asked.points.map((point) => {
+    const { addsSeeds, replications } = point.scenario;
+    const even = addsSeeds && 2 * Math.ceil(replications / 2);
+    return { ...point, scenario: withSeeds(point.scenario, even) };
+  });
+  const odd = points.find(({ scenario }) => scenario.replications % 2 === 1)?.scenario.replications;
+  if (odd === undefined) return { ...asked, points, antithetic: true };
+  throw new UserError({
+    code: 'WT8043',
+    message: `--antithetic needs an even number of replications, but '${file}' has ${odd}`,
+    path: file,
+    hint: `Use an even number, for example ${Math.max(10, odd + 1)}.`,
+  });
 }

@@ -1,0 +1,57 @@
+/** The flags of every command that takes a kube-burner or ClusterLoader2 configuration. */
+
+import { type Command, Option } from 'commander';
+import { demandsOf } from '../../questions/plan/size/bundled-demands.ts';
+import { Benchmarks } from '../../sources/benchmark/compose.ts';
+import { isBundledCluster } from '../../sources/bundled.ts';
+import { collect, integerBetween, NODES_MAX, splitOverrides } from './options.ts';
+
+export interface TakesBenchmarks {
+  readonly benchmarks?: Benchmarks;
+}
+
+/** Sets the option `benchmarks`. A command keeps its own flag of the same name. */
+export function withBenchmarks(command: Command, defaultNodes?: number): Command {
+  const list = (flags: string, help: string): Option =>
+    new Option(flags, `${help} (repeatable)`).argParser(collect).default([], 'none');
+  const options = [
+    list('--over <scenario>', 'the cluster that runs the benchmark'),
+    new Option('--profile <name>', 'add production pods and traffic').choices([
+      'light',
+      'typical',
+      'heavy',
+      'bare',
+    ]),
+    new Option('--user-data <file>', 'kube-burner: variables that override the environment'),
+    new Option('--allow-missing', 'kube-burner: a variable that is not set is no error'),
+    list('--testoverrides <file>', 'ClusterLoader2: variables, beside CL2_*'),
+    new Option('--allow-skipped', 'leave skipped checks out of the verdict'),
+  ];
+  withClusters(command, defaultNodes);
+  for (const option of options) {
+    if (command.options.some(({ long }) => long === option.long)) continue;
+    command.addOption(option.helpGroup('kube-burner and ClusterLoader2 files:'));
+  }
+  return command;
+}
+
+/** The part of `withBenchmarks` that takes a bundled cluster and --nodes. */
+export function withClusters(command: Command, defaultNodes?: number): Command {
+  if (!command.options.some(({ long }) => long === '--nodes')) {
+    const help = 'number of nodes of a bundled cluster, a scenario or a benchmark';
+    command.option('--nodes <n>', help, integerBetween(1, NODES_MAX));
+  }
+  return command.hook('preAction', async () => {
+    const benchmarks = new Benchmarks({ ...command.opts(), defaultNodes }, process.env);
+    const nameOf = (word: string): string => word.split('@')[0];
+    for (const name of new Set(command.args.map(nameOf).filter(isBundledCluster))) {
+      const sides = command.args.filter((word) => nameOf(word) === name);
+      const demands = demandsOf(
+        sides.map((side) => [...(command.opts().set ?? []), ...splitOverrides(side).set]),
+        command.name() === 'sweep',
+      );
+      await benchmarks.buildCluster(name, demands);
+    }
+    command.setOptionValue('benchmarks', benchmarks);
+  });
+}

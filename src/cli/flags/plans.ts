@@ -1,0 +1,114 @@
+/** The flags and exit codes that `size` and `capacity` share. */
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
+import type { Study } from '../../assess/study.ts';
+import type { PlannerOptions } from '../../questions/plan/confirm.ts';
+import { isDecline } from '../../questions/plan/demand/declines.ts';
+import { PROVIDERS } from '../../questions/plan/providers/provider.ts';
+import type { NoEstimate } from '../../questions/plan/size/duration.ts';
+import { declineText } from '../../questions/plan/text/declined.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import type { OutputFormat } from '../terminal/reply.ts';
+import {
+  formatOption,
+  integerBetween,
+  percentOf,
+  SEEDS_MAX,
+  seedText,
+  setOption,
+} from './options.ts';
+
+export interface PlanFlags extends Omit<PlannerOptions, 'study' | 'eventsMax'> {
+  /** In percent. */
+  readonly headroom: number;
+  readonly set: readonly string[];
+  readonly seed?: string;
+}
+
+export const PLAN_EXITS = {
+  good: EXIT.good,
+  bad: EXIT.thresholdFailed,
+  undecided: EXIT.inconclusive,
+} as const;
+
+const HEADROOM_MAX = 90;
+
+function headroomPercent(text: string): number {
+  const percent = percentOf(text);
+  if (percent <= HEADROOM_MAX && (percent === 0 || percent >= 1)) return percent;
+  throw new InvalidArgumentError(
+    `Expected 0 or a percentage from 1 to ${HEADROOM_MAX}, such as 30%.`,
+  );
+}
+
+export function withPlanFlags(command: Command, formats?: readonly OutputFormat[]): Command {
+  const provider = new Option(
+    '--provider <name>',
+    "a cloud's instances, or a managed control plane (default: kubernetes.provider)",
+  );
+  const failover = new Option(
+    '--failover <how>',
+    'a roll and the loss of a host or zone; auto simulates if in doubt',
+  );
+  return command
+    .addOption(provider.choices(PROVIDERS))
+    .option(
+      '--headroom <percent>',
+      'CPU, memory and disk that must stay free',
+      headroomPercent,
+      STUDY_DEFAULTS.headroom,
+    )
+    .option('--estimate', 'stop at the estimate from a shrunk cluster', false)
+    .addOption(failover.choices(['auto', 'simulate', 'estimate']).default('auto'))
+    .option('--details', 'also print the use by cause, all notes and the growth chart', false)
+    .addOption(setOption())
+    .option('--seeds <n>', 'initial number of seeds per run', integerBetween(1, SEEDS_MAX))
+    .option(
+      '--seeds-max <n>',
+      'maximum number of seeds while the result is inconclusive',
+      integerBetween(1, SEEDS_MAX),
+      STUDY_DEFAULTS.seedsMax,
+    )
+    .option('--seed <text>', "override the scenario's random seed", seedText)
+    .addOption(formatOption(formats));
+}
+
+export function planOptions(flags: PlanFlags, study: Study): PlannerOptions {
+  return { ...flags, study, headroom: flags.headroom / 100 };
+}
+
+/** Prints an estimate, or the reason for none, to standard error, so that the answer is first. */
+export function estimatePrinter<T extends object>(
+  lineOf: (estimate: T) => string,
+  io: Io,
+): (estimate: T | NoEstimate) => void {
+  return (estimate) =>
+    io.err(
+      isDecline(estimate)
+        ? `No estimate: ${declineText(estimate)}.\n${fullRunsText(estimate)}\n`
+        : `${lineOf(estimate)}\nConfirming at full size; --estimate skips this.\n`,
+    );
+}
+
+/** A search that ends sooner prints nothing. */
+const QUIET_MS = 500;
+
+/** Prints the interval of a search whenever it narrows. */
+export function bracketPrinter(io: Io): PlannerOptions['onNarrowed'] {
+  const startMs = io.nowMs();
+  let last = '';
+  return (bracket) => {
+    if (bracket === '' || bracket === last || io.nowMs() - startMs < QUIET_MS) return;
+    last = bracket;
+    io.err(`So far, the limit is between ${bracket}.\n`);
+  };
+}
+
+function fullRunsText({ seconds }: NoEstimate): string {
+  if (seconds === undefined) return 'Simulating in full.';
+  const [from, to] = seconds.map((one) =>
+    one < 90 ? `${5 * Math.ceil(one / 5)} s` : `${Math.ceil(one / 60)} min`,
+  );
+  return `Simulating in full, which takes roughly ${from} to ${to}.`;
+}

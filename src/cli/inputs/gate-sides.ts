@@ -1,0 +1,61 @@
+/** Reads the sides of a gate that judges stored results or scenarios with their own load. */
+
+import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
+import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
+import type { AskedSide } from '../../questions/cases/sides.ts';
+import type { WrittenSides } from '../../questions/gate/as-written.ts';
+import type { GateInputs, GateSide } from '../../questions/gate/inputs.ts';
+import type { GateScenarios, ScenarioFlags } from '../../questions/gate/scenarios.ts';
+import { withSeeds } from '../../scenario/derived/seeds.ts';
+import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
+import { Benchmarks } from '../../sources/benchmark/compose.ts';
+import { readResults } from '../../store/read-results.ts';
+import { CommandLine } from '../arguments/command-line.ts';
+import type { TakesBenchmarks } from '../flags/benchmarks.ts';
+import type { Io } from '../terminal/io.ts';
+import { loadScenario } from './load.ts';
+
+export interface WrittenFlags extends TakesBenchmarks, ScenarioFlags {
+  readonly thresholds?: string;
+  readonly seeds?: number;
+}
+
+function readSide(
+  side: GateSide,
+  flags: WrittenFlags,
+  scenarios: GateScenarios,
+  io: Io,
+): AskedSide {
+  if (side.kind !== 'scenario') return readResults(side.name, io);
+  const { seeds, seed, benchmarks } = flags;
+  const points = scenarios
+    .casesIn(side)
+    .map((one) => ({ ...one, scenario: withSeeds(one.scenario, seeds) }));
+  const command = CommandLine.of('run', [side.name], {
+    ...(side.variables && benchmarks?.clusterFlags),
+    set: shownOptions(flags, points).set,
+    seed,
+    seeds,
+  }).text;
+  return { name: side.name, points, command };
+}
+
+function thresholdsOf(file: string | undefined, io: Io): readonly ThresholdScenario[] | undefined {
+  if (file === undefined) return undefined;
+  const loaded = loadScenario(file, { set: [], benchmarks: new Benchmarks() }, io);
+  if (loaded === null) throw new InvalidScenario();
+  return loaded.points[0].scenario.thresholds;
+}
+
+export function readWrittenSides(
+  { head, base }: GateInputs,
+  flags: WrittenFlags,
+  scenarios: GateScenarios,
+  io: Io,
+): WrittenSides {
+  return {
+    thresholds: thresholdsOf(flags.thresholds, io),
+    head: readSide(head, flags, scenarios, io),
+    base: typeof base === 'object' ? readSide(base, flags, scenarios, io) : base,
+  };
+}

@@ -1,0 +1,57 @@
+/** `wavetank import` for a benchmark: one scenario that needs no other file and no environment. */
+
+import { benchmarkImport, benchmarkImportAnswer } from '../../questions/import/benchmark.ts';
+import { setsVariable } from '../../scenario/benchmark/short-names.ts';
+import { benchmarkError } from '../../sources/benchmark/error.ts';
+import { writeWithBackup } from '../../store/replaceable.ts';
+import { printedConfig } from '../../store/result-files.ts';
+import { CommandLine } from '../arguments/command-line.ts';
+import type { TakesBenchmarks } from '../flags/benchmarks.ts';
+import { loadScenario } from '../inputs/load.ts';
+import { EXIT } from '../terminal/exit-codes.ts';
+import type { Io } from '../terminal/io.ts';
+import { printNotes } from '../terminal/notes.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
+
+interface BenchmarkImportOptions extends TakesBenchmarks {
+  readonly out: string;
+  readonly name?: string;
+  readonly set?: readonly string[];
+  readonly cluster?: boolean;
+  readonly fromPrometheus?: readonly string[];
+  readonly output: string;
+}
+
+export function importBenchmark(
+  files: readonly string[],
+  {
+    out,
+    name,
+    set: given = [],
+    benchmarks,
+    cluster,
+    fromPrometheus,
+    output,
+  }: BenchmarkImportOptions,
+  io: Io,
+): CommandOutcome {
+  if (files.length !== 1 || cluster || fromPrometheus || output === 'json') {
+    throw benchmarkError(
+      'the import of a benchmark takes one configuration, no other source, and no -o json',
+      'Import the cluster first, and pass its scenario with --over.',
+    );
+  }
+  const set = name === undefined ? given : [...given, `metadata.name=${JSON.stringify(name)}`];
+  const loaded = loadScenario(files[0], { set, benchmarks }, io);
+  if (loaded === null) return EXIT.invalidScenario;
+  // Only the long form includes the disk profiles and samples that the cluster references.
+  // It also has the fields that -s has changed.
+  const isLong = Object.keys(loaded.files).length > 0 || !given.every(setsVariable);
+  const source = isLong ? { ...loaded, text: printedConfig(loaded), composed: undefined } : loaded;
+  const { text, benchmark, warnings } = benchmarkImport(source);
+  printNotes(warnings, io);
+  if (out === '-') return { raw: text };
+  writeWithBackup(out, text, io);
+  const footer = `Wrote ${out}. Next: ${CommandLine.of('run', [out]).text}`;
+  return { answers: [benchmarkImportAnswer(benchmark, footer)] };
+}

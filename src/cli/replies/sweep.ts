@@ -1,0 +1,57 @@
+/** Writes the files of a sweep, and replies with its answer. */
+
+import { csvFiles, csvText, pointsFile } from '../../output/csv-files.ts';
+import { renderJson } from '../../output/json.ts';
+import { sensitivityCsv } from '../../output/tables/sensitivity.ts';
+import { sweepAnswer } from '../../questions/cases/answer.ts';
+import { tableInput } from '../../questions/cases/result.ts';
+import type { SweepResult } from '../../questions/cases/sweep.ts';
+import type { LoadedSource } from '../../sources/files/parse-file.ts';
+import { replaceResults } from '../../store/result-directory.ts';
+import { chosenFiles, type Volatile, withManifest } from '../../store/result-files.ts';
+import type { Reply } from '../terminal/reply.ts';
+
+const DEFAULT_FILES = [
+  'runs',
+  'metrics',
+  'thresholds',
+  'stages',
+  'resources',
+  'summary',
+  'timeline',
+  'points',
+];
+
+export interface SweepPlace {
+  readonly folder: string;
+  /** CSV files to write, without their extension. */
+  readonly files?: readonly string[];
+}
+
+/** Returns the names of the files. Only one point's runs are in memory at a time. */
+export function writeSweep(
+  result: SweepResult,
+  source: LoadedSource,
+  { folder, files: names = DEFAULT_FILES }: SweepPlace,
+  volatile: Volatile,
+): string[] {
+  const tables = [
+    ...chosenFiles(csvFiles(tableInput(result)), names),
+    { name: 'sensitivity.csv', text: sensitivityCsv(result.sensitivity) },
+  ];
+  const written = { points: result.asked.points, files: source.files };
+  const files = withManifest(tables, result.summary, written, volatile);
+  replaceResults(folder, files);
+  return files.map(({ name }) => name);
+}
+
+export function sweepReply(result: SweepResult, folder: string, files: readonly string[]): Reply {
+  const { summary, sensitivity } = result;
+  return {
+    code: summary.exitStatus,
+    summary,
+    csv: () => csvText(pointsFile(tableInput(result))),
+    json: () => renderJson(summary),
+    answers: [sweepAnswer(summary, sensitivity, { folder, files })],
+  };
+}

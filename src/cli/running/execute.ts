@@ -1,0 +1,189 @@
+/** Runs a plan with a progress line; an aborted signal (Ctrl-C) ends it early. */
+
+import type { Batch, Executed } from '../../assess/study.ts';
+import type { RunListener, SweepExecutor } from '../../executor/executor.ts';
+import { expectedWork } from '../../executor/expected-work.ts';
+import { NO_STORE, type RunStore, StoredExecutor } from '../../executor/stored.ts';
+import { fractionDone, type RunProgress } from '../../run/create-run.ts';
+import type { RunFailure } from '../../run/failure.ts';
+import type { RunPlan } from '../../run/plan.ts';
+import type { RunResult } from '../../run/result.ts';
+import type { Io } from '../terminal/io.ts';
+import { formatDuration, ProgressDisplay } from '../terminal/progress.ts';
+
+export interface ExecuteOptions extends Batch {
+  /** The caller closes it. */
+  readonly shared: SweepExecutor;
+  /** Cache of results. Stored runs are reused, and finished runs are added. */
+  readonly store?: RunStore;
+  /** Stops all runs soon after one has had more events. */
+  readonly eventsMax?: number;
+  /** What to tell the user, once, if the runs will take minutes. */
+  readonly ifLong?: (leftMs: number) => string;
+}
+
+/** Abbreviates a count: 1234567 becomes '1.2 M'. */
+function compact(value: number): string {
+  if (value >= 1e9) return `${(value / 1e9).toFixed(1)} G`;
+  if (value >= 1e6) return `${(value / 1e6).toFixed(1)} M`;
+  if (value >= 1e3) return `${(value / 1e3).toFixed(0)} k`;
+  return value.toFixed(0);
+}
+
+const WORKERS_SHOWN = 4;
+
+class Tracker {
+  readonly #progress: ProgressDisplay;
+  readonly #work: readonly number[];
+  readonly #total: number;
+  readonly #fractions: number[];
+  readonly #events: number[];
+  readonly #sums = { done: 0, work: 0, events: 0 };
+
+  constructor(progress: ProgressDisplay, plans: readonly RunPlan[]) {
+    this.#progress = progress;
+    this.#work = plans.map((plan) => expectedWork(plan.scenario));
+    this.#total = this.#work.reduce((sum, work) => sum + work, 0);
+    this.#fractions = plans.map(() => 0);
+    this.#events = plans.map(() => 0);
+  }
+
+  /** Status text of each remote worker; empty for local runs. */
+  workers: readonly string[] = [];
+
+  /** Takes the bar off the screen, unless these were all runs. Returns whether some remain. */
+  pauseAfter(finished: number): boolean {
+    if (finished < this.#work.length) this.#progress.stop();
+    return finished < this.#work.length;
+  }
+
+  update(index: number, position: RunProgress): void {
+    const { nowNs, eventCount, reported } = position;
+    const fraction = fractionDone(position);
+    const sums = this.#sums;
+    sums.done += Number(fraction >= 1) - Number(this.#fractions[index] >= 1);
+    sums.work += (fraction - this.#fractions[index]) * this.#work[index];
+    sums.events += eventCount - this.#events[index];
+    this.#fractions[index] = fraction;
+    this.#events[index] = eventCount;
+    const { done, work, events } = sums;
+    const rate = events / Math.max(0.001, this.#progress.elapsedMs() / 1000);
+    const parts = [`${done}/${this.#work.length} runs`, `${compact(rate)} events/s`];
+    if (reported !== undefined && this.#work.length === 1)
+      parts[0] = `${reported.label}, ${formatDuration(nowNs / 1e6)} simulated`;
+    parts.push(...this.workers.slice(0, WORKERS_SHOWN));
+    const hidden = this.workers.length - WORKERS_SHOWN;
+    if (hidden > 0) parts.push(`and ${hidden} more`);
+    this.#progress.update(work / this.#total, parts.join(', '));
+  }
+}
+
+/** Collects the results and failures of runs. */
+class Collector implements RunListener {
+  readonly #results = new Map<number, RunResult>();
+  readonly #failures = new Map<number, RunFailure>();
+  readonly #options: ExecuteOptions;
+  readonly #tracker: Tracker;
+  readonly #onFailure: (failure: RunFailure) => void;
+  readonly #stop: AbortController;
+  readonly note: (text: string) => void;
+  finished = 0;
+
+  constructor(
+    options: ExecuteOptions,
+    tracker: Tracker,
+    onFailure: (failure: RunFailure) => void,
+    note: (text: string) => void,
+    stop: AbortController,
+  ) {
+    this.#stop = stop;
+    this.#options = options;
+    this.#tracker = tracker;
+    this.#onFailure = onFailure;
+    this.note = note;
+  }
+
+  progress(index: number, position: RunProgress): void {
+    this.#tracker.update(index, position);
+    if (position.eventCount > (this.#options.eventsMax ?? Infinity)) this.#stop.abort();
+  }
+
+  workers(texts: readonly string[]): void {
+    this.#tracker.workers = texts;
+  }
+
+  done(index: number, result: RunResult): void {
+    if (!result.interrupted) this.finished++;
+    if (this.#options.onResult === undefined) this.#results.set(index, result);
+    else this.#options.onResult(result);
+    const { firstRuns } = this.#options;
+    firstRuns?.add(result);
+    if (firstRuns?.isDue && this.#tracker.pauseAfter(this.finished)) firstRuns.show();
+  }
+
+  failed(index: number, failure: RunFailure): void {
+    if (failure.partial !== undefined) this.done(index, failure.partial);
+    this.#failures.set(index, failure);
+    this.#onFailure(failure);
+  }
+
+  get results(): RunResult[] {
+    return inOrder(this.#results);
+  }
+
+  get failure(): RunFailure | null {
+    return inOrder(this.#failures)[0] ?? null;
+  }
+}
+
+function inOrder<T>(byIndex: ReadonlyMap<number, T>): T[] {
+  return [...byIndex].sort(([a], [b]) => a - b).map(([, value]) => value);
+}
+
+export async function execute(
+  plans: readonly RunPlan[],
+  options: ExecuteOptions,
+  signal: AbortSignal,
+  io: Io,
+): Promise<Executed> {
+  const progress = new ProgressDisplay(io, options.label, options.ifLong);
+  const tracker = new Tracker(progress, plans);
+  const executor = new StoredExecutor(options.shared, options.store ?? NO_STORE);
+  const stop = new AbortController();
+  const onAbort = (): void => {
+    progress.stop();
+    io.err('\nwavetank: stopping; press Ctrl-C again to exit now\n');
+    stop.abort();
+  };
+  if (signal.aborted) stop.abort();
+  signal.addEventListener('abort', onAbort);
+  const note = (text: string): void => {
+    progress.stop();
+    io.err(`wavetank: ${text}\n`);
+  };
+  const onFailure = ({ data }: RunFailure): void => {
+    if (!options.keepGoing) {
+      stop.abort();
+      return;
+    }
+    const which = `point ${data.point}, replication ${data.replication}`;
+    if (plans.length > 1)
+      note(`the run of ${which} crashed, the other runs continue: ${data.message}`);
+  };
+  const collector = new Collector(options, tracker, onFailure, note, stop);
+  try {
+    await executor.run(plans, collector, stop.signal);
+  } finally {
+    progress.stop();
+    signal.removeEventListener('abort', onAbort);
+  }
+  const { results, finished, failure } = collector;
+  if (failure !== null && !options.keepGoing) throw failure;
+  return {
+    results,
+    interrupted: finished < plans.length,
+    reused: executor.counts.reused,
+    finished,
+    failure,
+  };
+}

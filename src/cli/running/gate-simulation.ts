@@ -1,0 +1,75 @@
+/** Simulates for a gate. Runs stay in memory, and those that --out asks for are written. */
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RerunPlan, Study } from '../../assess/study.ts';
+import { tuneCompiler } from '../../executor/compiler-flags.ts';
+import { isBrief, needsNoThread } from '../../executor/short-runs.ts';
+import { memoryStore } from '../../executor/stored.ts';
+import { GateScenarios, type ScenarioFlags } from '../../questions/gate/scenarios.ts';
+import type { RunResult } from '../../run/result.ts';
+import { writeSides } from '../../store/gate-files.ts';
+import { claimResults } from '../../store/result-directory.ts';
+import { MINIMAL_FILES } from '../../store/result-files.ts';
+import type { ResultSet } from '../../store/result-set.ts';
+import type { Io } from '../terminal/io.ts';
+import { Runner } from './runner.ts';
+
+export interface SimulationFlags extends ScenarioFlags {
+  readonly jobs?: number;
+  readonly executor?: string;
+}
+
+const BRIEF_RUNS_MAX = 4;
+
+export class GateSimulation extends GateScenarios implements Study {
+  readonly #flags: SimulationFlags;
+  readonly #io: Io;
+  readonly #runKeys = new Set<string>();
+  /** Ctrl-C is caught only from the first run on, so that it can end a wait for standard input. */
+  #runner: Runner | undefined;
+  #unlock: (() => void) | undefined;
+
+  constructor(flags: SimulationFlags, io: Io) {
+    super(flags);
+    this.#flags = flags;
+    this.#io = io;
+    tuneCompiler('brief');
+  }
+
+  async simulate(
+    scenarios: readonly Scenario[],
+    label: string,
+    antithetic = false,
+  ): Promise<RunResult[][]> {
+    const { jobs, executor, out } = this.#flags;
+    if (out !== undefined)
+      this.#unlock ??= await claimResults(out, 'run', { files: MINIMAL_FILES });
+    const isShort = executor === undefined && scenarios.every(needsNoThread);
+    const options = { jobs: jobs ?? (isShort ? 1 : undefined), executor, store: memoryStore() };
+    this.#runner ??= new Runner({ ...options, tunesCompiler: true }, this.#io);
+    tuneCompiler(
+      this.#runKeys.size < BRIEF_RUNS_MAX && scenarios.every(isBrief) ? 'brief' : 'usual',
+    );
+    const runs = await this.#runner.simulate(scenarios, label, antithetic);
+    for (const { key } of runs.flat()) this.#runKeys.add(key);
+    return runs;
+  }
+
+  async rerun(plan: RerunPlan): Promise<RunResult | null> {
+    return this.#runner?.rerun(plan) ?? null;
+  }
+
+  /** Writes the proposed side to --out, and the baseline below it. */
+  async write(points: ResultSet['points'], baseline: ResultSet['points'], command: string) {
+    const { out } = this.#flags;
+    if (out === undefined) return;
+    const volatile = this.#runner?.volatile ?? { wallSeconds: 0, executor: '' };
+    writeSides(out, { points, baseline, command, files: this.files }, volatile);
+  }
+
+  async close(): Promise<void> {
+    await this.#runner?.close();
+    this.#unlock?.();
+    tuneCompiler();
+  }
+}

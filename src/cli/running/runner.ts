@@ -1,0 +1,127 @@
+/** Makes all runs of one command, with one executor, one cache and one Ctrl-C handler. */
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { Executed, RerunPlan, Study } from '../../assess/study.ts';
+import { tuneCompiler } from '../../executor/compiler-flags.ts';
+import { createExecutor } from '../../executor/create-executor.ts';
+import type { SweepExecutor } from '../../executor/executor.ts';
+import { NO_STORE, type RunStore } from '../../executor/stored.ts';
+import { Interrupted } from '../../host/interrupted.ts';
+import type { Interrupts } from '../../host/signals.ts';
+import { RunFailure } from '../../run/failure.ts';
+import { planRuns, type RunPlan } from '../../run/plan.ts';
+import type { RunResult } from '../../run/result.ts';
+import { resultsByPoint } from '../../run/run-to-end.ts';
+import type { Volatile } from '../../store/result-files.ts';
+import type { CommandIo, Io } from '../terminal/io.ts';
+import { longRunText, quickerCommand } from '../terminal/long-runs.ts';
+import { type ExecuteOptions, execute } from './execute.ts';
+
+type RunnerIo = Io & Partial<Pick<CommandIo, 'typed'>>;
+
+export interface RunnerOptions {
+  readonly jobs?: number;
+  /** An executor name, or the URL of a Redis work queue. */
+  readonly executor?: string;
+  /** Stored runs are reused, and finished runs are added. */
+  readonly store?: RunStore;
+  readonly antithetic?: boolean;
+  /** Results are written before any rerun. So a rerun is not stored, and Ctrl-C only skips it. */
+  readonly writesFirst?: boolean;
+  /** The caller chooses V8's flags for each run. */
+  readonly tunesCompiler?: boolean;
+}
+
+export class Runner implements Study {
+  readonly #options: RunnerOptions;
+  readonly #io: RunnerIo;
+  readonly #interrupts: Interrupts;
+  /** Its threads keep their optimized code and snapshots between runs. */
+  #executor: SweepExecutor | undefined;
+  #hasToldLong = false;
+  readonly #startMs: number;
+
+  constructor(options: RunnerOptions, io: RunnerIo) {
+    this.#options = options;
+    this.#io = io;
+    this.#startMs = io.nowMs();
+    // An estimate ends before optimized code pays off.
+    tuneCompiler('brief');
+    this.#interrupts = io.interrupts(() => undefined);
+  }
+
+  get isInterrupted(): boolean {
+    return this.#interrupts.signal.aborted;
+  }
+
+  /** What a manifest records of how the runs were made. */
+  get volatile(): Volatile {
+    const wallSeconds = (this.#io.nowMs() - this.#startMs) / 1000;
+    return { wallSeconds, executor: this.#executor?.name ?? '' };
+  }
+
+  /** After Ctrl-C, it returns what has finished. */
+  async execute(
+    plans: readonly RunPlan[],
+    given: Omit<ExecuteOptions, 'shared'>,
+  ): Promise<Executed> {
+    const { jobs, executor, store, tunesCompiler } = this.#options;
+    if (this.#executor === undefined && !tunesCompiler) tuneCompiler();
+    this.#executor ??= await createExecutor({ jobs, executor });
+    const ifLong = (leftMs: number): string => {
+      if (this.#hasToldLong) return '';
+      this.#hasToldLong = true;
+      const typed = this.#io.typed?.();
+      return longRunText(leftMs, typed && quickerCommand(typed, plans));
+    };
+    const options = { shared: this.#executor, store, ifLong, ...given };
+    return execute(plans, options, this.#interrupts.signal, this.#io);
+  }
+
+  /** After Ctrl-C, it throws `Interrupted`. */
+  async simulate(
+    scenarios: readonly Scenario[],
+    label: string,
+    antithetic = this.#options.antithetic,
+  ): Promise<RunResult[][]> {
+    const ran = await this.execute(planRuns(scenarios, { antithetic }), { label });
+    if (ran.interrupted) throw new Interrupted();
+    return resultsByPoint(ran.results, scenarios.length);
+  }
+
+  async rerun({ scenario, of, label, eventsMax }: RerunPlan): Promise<RunResult | null> {
+    const { writesFirst } = this.#options;
+    const plan = { ...planRuns([scenario])[0], seed: of.seed, replication: of.replication };
+    try {
+      const ran = await this.execute([plan], {
+        label,
+        eventsMax,
+        ...(writesFirst && { store: NO_STORE }),
+      });
+      if (this.isInterrupted && !writesFirst) throw new Interrupted();
+      return ran.interrupted || ran.results[0].eventCount > eventsMax ? null : ran.results[0];
+    } catch (error) {
+      if (!(error instanceof RunFailure)) throw error;
+      this.#io.err(
+        `wavetank: ${label}, crashed, so the rest is not tried: ${error.data.message}\n`,
+      );
+      return null;
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.#executor?.close?.();
+    this.#interrupts.dispose();
+    tuneCompiler();
+  }
+}
+
+/** Handles Ctrl-C until `body` ends, so that it cannot stop a write halfway. */
+export function withRunner<Result>(
+  options: RunnerOptions,
+  io: RunnerIo,
+  body: (runner: Runner) => Promise<Result>,
+): Promise<Result> {
+  const runner = new Runner(options, io);
+  return body(runner).finally(() => runner.close());
+}

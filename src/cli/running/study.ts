@@ -1,0 +1,32 @@
+import type { Study } from '../../assess/study.ts';
+import { Interrupted } from '../../host/interrupted.ts';
+import { lockDirectory } from '../../store/directory-lock.ts';
+import { checkExports } from '../../store/exports/check-exports.ts';
+import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
+import { DirectoryStore } from '../../store/run-store.ts';
+import type { Io } from '../terminal/io.ts';
+import type { CommandOutcome } from '../terminal/reply.ts';
+import { type RunnerOptions, withRunner } from './runner.ts';
+
+export interface WorkbenchOptions extends RunnerOptions {
+  /** Directory for the output files and the stored runs. */
+  readonly out: string;
+}
+
+export async function studyIn(
+  options: WorkbenchOptions & ExtraOutputs,
+  io: Io,
+  body: (study: Study) => Promise<CommandOutcome>,
+): Promise<CommandOutcome> {
+  await checkExports(options.out, options.exports);
+  const unlock = lockDirectory(options.out);
+  try {
+    return await withRunner({ ...options, store: new DirectoryStore(options.out) }, io, body);
+  } catch (error) {
+    if (error instanceof Interrupted)
+      io.err('wavetank: interrupted; finished runs are kept; repeat the command to resume\n');
+    throw error;
+  } finally {
+    unlock();
+  }
+}

@@ -1,0 +1,72 @@
+/** Defines a command's access to the outside world, so that tests can replace all of it. */
+
+import { setTimeout } from 'node:timers/promises';
+import pc from 'picocolors';
+import type { Messages } from '../../host/messages.ts';
+import { findPackageRoot } from '../../host/package-root.ts';
+import { type Interrupts, watchInterrupts } from '../../host/signals.ts';
+import type { Answer } from '../../output/answer.ts';
+import type { CommandLine, Correction } from '../arguments/command-line.ts';
+import { EXIT } from './exit-codes.ts';
+
+export type TerminalColors = ReturnType<typeof pc.createColors>;
+
+export interface Io extends Messages {
+  /** Terminal width of stderr; 0 if it is not a terminal. */
+  readonly errColumns: number;
+  readonly errColors: TerminalColors;
+  readonly nowMs: () => number;
+  readonly sleep: (ms: number) => Promise<void>;
+  readonly interrupts: (onFirst: () => void) => Interrupts;
+  /** The directory of package.json, used to find bundled experiments, examples and data. */
+  readonly packageRoot: string;
+  /** Offers the command lines that `correct` makes of the user's, after the error. */
+  readonly suggest?: (correct: (typed: CommandLine) => readonly Correction[]) => void;
+}
+
+/** What the process gives to `main`. Only the `Printer` uses standard output. */
+export interface Streams extends Io {
+  readonly out: (text: string) => void;
+  readonly outColors: TerminalColors;
+}
+
+/** A verdict that further runs can change. It is worded only if it is shown. */
+export interface Provisional {
+  readonly soFar: () => Answer['verdict'];
+}
+
+export type AnswerStart = Pick<Answer, 'verdict' | 'diagnosis'> | Provisional | string;
+
+/** What a command gets. It returns its result, and cannot print it. */
+export interface CommandIo extends Io {
+  /** What the user typed. */
+  readonly typed: () => CommandLine;
+  /**
+   * Shows the start of the answer, or raw text, before slow work. A terminal does not repeat it
+   * when the answer follows. With another --output, it goes to standard error. So does the first
+   * provisional verdict, but only on a terminal.
+   */
+  readonly early: (start: AnswerStart) => void;
+}
+
+/** Whether to use colour. NO_COLOR (no-color.org) and FORCE_COLOR override terminal detection. */
+export function wantsColor(env: NodeJS.ProcessEnv, isTty: boolean): boolean {
+  if (env.NO_COLOR !== undefined && env.NO_COLOR !== '') return false;
+  if (env.FORCE_COLOR !== undefined && env.FORCE_COLOR !== '') return env.FORCE_COLOR !== '0';
+  return isTty && env.TERM !== 'dumb';
+}
+
+export function nodeIo(): Streams {
+  const { stdout, stderr, env } = process;
+  return {
+    out: (text) => void stdout.write(text),
+    err: (text) => void stderr.write(text),
+    errColumns: stderr.isTTY ? stderr.columns || 80 : 0,
+    outColors: pc.createColors(wantsColor(env, stdout.isTTY === true)),
+    errColors: pc.createColors(wantsColor(env, stderr.isTTY === true)),
+    nowMs: () => performance.now(),
+    sleep: (ms) => setTimeout(ms),
+    interrupts: (onFirst) => watchInterrupts({ onFirst, exitCode: EXIT.interrupted }),
+    packageRoot: findPackageRoot(),
+  };
+}

@@ -1,0 +1,13 @@
+/** Prints the warnings from parsing external files (metrics, traces, manifests). */
+import type { Diagnostic } from '../../import/text/diagnostics.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
+import type { Io } from './io.ts';
+
+export function printNotes(notes: readonly Diagnostic[], io: Io): void {
+  const { red, yellow, dim } = io.errColors;
+  const paint = { error: red, warning: yellow, info: dim };
+  for (const { level, file, where = '', message, hint } of notes) {
+    const text = [file, where, message].filter((part) => part !== '').join(': ');
+    io.err(`${paint[level](level)}: ${printable(text)}${hint === '' ? '' : `\n  ${hint}`}\n`);
+  }
+}

@@ -1,0 +1,13 @@
+/** Lets a source show its progress and its notes on the terminal. */
+import type { SourceIo } from '../../sources/io.ts';
+import type { Io } from './io.ts';
+import { printNotes } from './notes.ts';
+import { ProgressDisplay } from './progress.ts';
+
+export function sourceIo(io: Io): SourceIo {
+  return {
+    ...io,
+    progress: (label) => new ProgressDisplay(io, label),
+    notes: (notes) => printNotes(notes, io),
+  };
+}

@@ -1,0 +1,103 @@
+/** Judges stored results and scenarios with their own load. */
+
+import { isAntitheticSeed } from '../../../engine/core/index.ts';
+import type { Scenario, ThresholdScenario } from '../../../spec/scenario/index.ts';
+import { explainPoints } from '../../assess/conditions/compaction.ts';
+import type { Study } from '../../assess/study.ts';
+import type { Messages } from '../../host/messages.ts';
+import type { RunResult } from '../../run/result.ts';
+import { MODEL_REVISION } from '../../run/version.ts';
+import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
+import { type ResultSet, summarizeSet } from '../../store/result-set.ts';
+import { type AskedSide, decidedSides, isStored, simulatedSet } from '../cases/sides.ts';
+import { addedOfSides } from './added-figures.ts';
+import type { CheckReport } from './answer/ci.ts';
+import { checkResults, failuresUnderConditions, type GateOptions } from './judge/baseline.ts';
+
+export interface WrittenSides {
+  readonly head: AskedSide;
+  /** A text if the baseline is missing. */
+  readonly base: AskedSide | string | undefined;
+  /** They replace those of the sides. */
+  readonly thresholds?: readonly ThresholdScenario[];
+}
+
+export interface WrittenOptions extends Pick<GateOptions, 'maxChange' | 'tolerances'> {
+  readonly show?: string;
+  /** Simulates a baseline of another version again. */
+  readonly rerun: boolean;
+}
+
+export interface WrittenStudy extends Study {
+  simulate(
+    scenarios: readonly Scenario[],
+    label: string,
+    antithetic?: boolean,
+  ): Promise<RunResult[][]>;
+  /** Stores the runs of both sides. */
+  write(points: ResultSet['points'], baseline: ResultSet['points'], command: string): Promise<void>;
+}
+
+/** The baseline as this model simulates it, or the reason why it cannot be compared. */
+async function comparable(
+  baseline: ResultSet,
+  set: ResultSet,
+  { rerun }: WrittenOptions,
+  simulation: WrittenStudy,
+  io: Messages,
+): Promise<ResultSet | string> {
+  if (baseline.modelRevision === set.modelRevision && baseline.version === set.version) {
+    return baseline;
+  }
+  if (!rerun || set.modelRevision !== MODEL_REVISION) {
+    io.err(
+      `wavetank: the baseline is from version ${baseline.version}, model revision ` +
+        `${baseline.modelRevision}; the results are from ${set.version}, ${set.modelRevision}. ` +
+        'A difference may come from the model, not from your change.\n  hint: --rerun ' +
+        'simulates the baseline again with this version\n',
+    );
+    return 'the baseline is not comparable';
+  }
+  const scenarios = baseline.points.map((point) => point.scenario);
+  if (scenarios.some((one) => benchmarkOf(one)?.lacksValues))
+    return "the baseline's results do not store a value that its benchmark needs";
+  const antithetic = baseline.points.some(({ runs }) =>
+    runs.some(({ seed }) => isAntitheticSeed(seed)),
+  );
+  const runs = await simulation.simulate(scenarios, `${baseline.name} again`, antithetic);
+  return { ...baseline, points: baseline.points.map((point, i) => ({ ...point, runs: runs[i] })) };
+}
+
+export async function judgeAsWritten(
+  { head, base, thresholds }: WrittenSides,
+  flags: WrittenOptions,
+  simulation: WrittenStudy,
+  io: Messages,
+): Promise<CheckReport> {
+  const read = typeof base === 'object' ? [head, base] : [head];
+  const sets: ResultSet[] = [];
+  for (const side of await decidedSides(read, simulation))
+    sets.push(await simulatedSet(side, simulation));
+  const [set, other] = sets;
+  const earlier = typeof base === 'object' ? other : base;
+  const isSet = typeof earlier === 'object';
+  const baseline = isSet ? await comparable(earlier, set, flags, simulation, io) : earlier;
+  const options = { ...flags, thresholds, baseline };
+  const before = typeof baseline === 'object' ? baseline.points : [];
+  const added = addedOfSides(flags.show, before, set.points);
+  const report = { ...checkResults(set, options), added };
+  if (set.points.length === 0) return report;
+  const summary = summarizeSet(set, thresholds);
+  // Stored results are judged without a run, with the conditions that they were stored with.
+  if (isStored(head)) return { ...report, summary };
+  await simulation.write(set.points, before, set.command);
+  const runsOf = (point: number) => {
+    const { scenario, runs } = set.points[point];
+    return { runs, scenario: { ...scenario, thresholds: thresholds ?? scenario.thresholds } };
+  };
+  return {
+    ...report,
+    changes: [...report.changes, ...(await failuresUnderConditions(set, options, simulation))],
+    summary: await explainPoints(summary, runsOf, simulation),
+  };
+}
