@@ -25,11 +25,10 @@ function* gunzipped(path: string, pieces: Iterable<Buffer>): Generator<Buffer> {
   const { Gunzip }: typeof import('minizlib') = createRequire(import.meta.url)('minizlib');
   const gunzip = new Gunzip({});
   const output: Buffer[] = [];
-  let [packedBytes, unpaddedBytes, usedBytes, plainBytes, heldBytes] = [0, 0, 0, 0, 0];
+  let [packedBytes, unpaddedBytes, usedBytes, plainBytes] = [0, 0, 0, 0];
   gunzip.on('data', (bytes: Buffer) => {
     output.push(bytes);
     plainBytes += bytes.length;
-    heldBytes += bytes.length;
   });
   gunzip.on('error', () => {
     throw damaged(path);
@@ -42,9 +41,7 @@ function* gunzipped(path: string, pieces: Iterable<Buffer>): Generator<Buffer> {
       for (let at = 0; at < piece.length; at += SLICE_BYTES) {
         gunzip.write(piece.subarray(at, at + SLICE_BYTES));
         usedBytes += gunzip.handle?.bytesWritten ?? 0;
-        if (heldBytes < HELD_BYTES_MAX) continue;
-        heldBytes = 0;
-        yield* inPieces(output.splice(0));
+        if (plainBytes > HELD_BYTES_MAX) yield* inPieces(output.splice(0));
       }
     }
     gunzip.end();

@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { EXIT } from '../../src/cli/terminal/exit-codes.ts';
 import { above, assertShape, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';
@@ -18,6 +19,9 @@ import {
 const test = suite('cli: import and replay');
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const example = (name: string) => join(ROOT, 'examples', 'import', name);
+
+/** The exit code of a run in which a pod never starts. */
+const UNFINISHED = EXIT.inconclusive;
 
 test('import writes a valid scenario and counts used and skipped objects', async () => {
   const { path, remove } = temporaryFolder();
@@ -132,7 +136,7 @@ test('explain-pod reports pods deleted before or after binding, and image errors
     const out = join(path, 'out');
     const kubernetes = { nodeGroups: [{ count: 1 }], load: [...load, stuck] };
     writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'gone' }, kubernetes }));
-    assert.equal((await call(['run', scenario, '--seeds=1', '--out', out])).code, 0);
+    assert.equal((await call(['run', scenario, '--seeds=1', '--out', out])).code, UNFINISHED);
     const explained = async (pod: string) => (await call(['explain-pod', out, pod])).out;
     const [huge, small, failed] = await Promise.all(['huge', 'small', 'stuck'].map(explained));
     assert.match(huge, /deleted +3\.0/);
@@ -159,7 +163,7 @@ test('explain-pod reports that a pod is waiting for its volumes', async () => {
       load: [{ name: 'db', create }],
     };
     writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'disk' }, kubernetes }));
-    assert.equal((await call(['run', scenario, '--seeds=1', '--out', out])).code, 0);
+    assert.equal((await call(['run', scenario, '--seeds=1', '--out', out])).code, UNFINISHED);
     const { out: said } = await call(['explain-pod', out, 'db-0']);
     assert.match(said, /node-0.*volume/);
     record(said);
@@ -188,7 +192,7 @@ test('explain-pod reports completed, preempted and gated pods', async () => {
     const out = join(path, 'out');
     const kubernetes = { nodeGroups: [{ count: 1 }], load };
     writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'fates' }, kubernetes }));
-    assert.equal((await call(['run', scenario, '--seeds=2', '--out', out])).code, 0);
+    assert.equal((await call(['run', scenario, '--seeds=2', '--out', out])).code, UNFINISHED);
     const explained = async (pod: string) => (await call(['explain-pod', out, pod])).out;
     for (const [pod, reason] of [
       ['pod/done', 'Completed'],

@@ -232,7 +232,7 @@ test('a large gzip file is passed on before its end is read', ({ folder }) => {
   assert.throws(() => {
     for (const chunk of readTextChunks(path, 'log')) length += chunk.length;
   }, /damaged gzip file/);
-  assert.ok(length > 30e6 && length <= 40e6, `${length}`);
+  assert.ok(length >= 39e6, `${length}`);
 });
 
 test('refuses a gzip file that `gzip -t` refuses, small or streamed', ({ folder }) => {

@@ -1,7 +1,7 @@
 /** Sorts the diagnostics of a calibration into findings and problems. */
 
 import type { CalibrateProblem, DiskFinding } from '../disk/types.ts';
-import { Diagnostics } from '../text/diagnostics.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
 import type { CalibrateCode } from '../text/problems.ts';
 
 /** The infos and warnings, in the released form of `Calibration.findings`. */

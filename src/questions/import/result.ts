@@ -1,5 +1,5 @@
 /** The result of `import`: what was read, how the scenario fits, and what it assumes. */
-import { ClusterDraft } from '../../import/draft/cluster-draft.ts';
+import type { ClusterDraft } from '../../import/draft/cluster-draft.ts';
 import type { ClusterImport } from '../../import/dump/import-cluster.ts';
 import type { KeyFigure } from '../compare-cluster/key-figures.ts';
 

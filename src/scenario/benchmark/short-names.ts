@@ -1,7 +1,7 @@
 /** With a benchmark, `-s NAME=VALUE` sets one of its variables, and `-s nodes=N` the node count. */
 
 import { scenarioGroup } from '../fields/scenario.ts';
-import { type MapNode } from '../syntax/document.ts';
+import type { MapNode } from '../syntax/document.ts';
 import { childOf } from '../syntax/nodes.ts';
 
 export const NODES_NAME = /^[Nn]odes$/;

@@ -20,6 +20,8 @@ export interface ComponentSetting {
   readonly component: string;
   /** As the component spells it. */
   readonly name: string;
+  /** The flag that sets this field of a configuration file. */
+  readonly flag?: string;
   /** `[]` stands for every item of a list. */
   readonly path: string;
   /** The unit of a plain number, if the real flag takes no other. */
@@ -70,12 +72,9 @@ function ofField(path: string, { type, flag = '' }: Field): ComponentSetting[] {
   if (group !== undefined && component !== undefined) {
     const own = path.slice(group.length);
     const real = Object.hasOwn(NODE_FIELD_NAMES, own) ? NODE_FIELD_NAMES[own] : own;
-    const hasOtherFlag =
-      component === 'kubelet' && flag.startsWith('--') && fold(flag) !== fold(real);
     const modes = component === 'kube-proxy' && /syncPeriod$/i.test(own) ? PROXY_MODES : [];
     return [
-      { component, name: real, path },
-      ...(hasOtherFlag ? [{ component, name: flag.slice(2), path }] : []),
+      { component, name: real, path, ...(flag.startsWith('--') && { flag: flag.slice(2) }) },
       ...modes.map((mode) => ({ component, name: `${mode}.${own}`, path, mode })),
     ];
   }
@@ -122,13 +121,17 @@ function needsComponent({ name }: ComponentSetting): boolean {
 export function settingsNamed(written: string): ComponentSetting[] {
   const all = componentSettings();
   const wanted = fold(written);
-  const bare = all.filter((one) => !needsComponent(one) && fold(one.name) === wanted);
+  const bare = all.filter(
+    (one) => !needsComponent(one) && [one.name, one.flag ?? one.name].map(fold).includes(wanted),
+  );
   // Flags are in lower case, so a capital letter in the right place names a configuration field.
   const exact = bare.filter(({ name }) => name === written && /[A-Z]/.test(name));
   if (bare.length > 0) return exact.length > 0 ? exact : bare;
-  return all.filter(({ component, name }) =>
+  return all.filter(({ component, name, flag = name }) =>
     namesOfComponent(component).some((start) =>
-      [name, name.replace('clientConnection.', '')].some((end) => fold(start + end) === wanted),
+      [name, flag, name.replace('clientConnection.', '')].some(
+        (end) => fold(start + end) === wanted,
+      ),
     ),
   );
 }
