@@ -1,3 +1,7 @@
+/**
+ * Finds the case whose runs answer for a scenario: long enough, without the credits that its load
+ * spends, and with its worst leader. Every command and the library report that case.
+ */
 import { figureValues } from '../analyze/runs/figure-values.ts';
 import { REQUEST_METRIC } from '../analyze/runs/outcome.ts';
 import { summarize } from '../analyze/summary.ts';

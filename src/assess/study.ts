@@ -25,7 +25,7 @@ export interface FirstRunsListener {
   show(): void;
 }
 
-export interface Batch {
+export interface RunBatch {
   /** Names the step for a progress line. */
   readonly label: string;
   /** Receives each result in completion order. If set, `Executed.results` stays empty. */
@@ -53,14 +53,14 @@ export interface Study {
   /** One replication; null if it exceeded `eventsMax`, crashed or was interrupted. */
   rerun?(plan: RerunPlan): Promise<RunResult | null>;
   /** Many runs side by side. After Ctrl-C, it returns what has finished. */
-  execute?(plans: readonly RunPlan[], batch: Batch): Promise<Executed>;
+  execute?(plans: readonly RunPlan[], batch: RunBatch): Promise<Executed>;
 }
 
 /** `plans` has all replications of its points. Without `execute`, they run point by point. */
 export async function execute(
   study: Study,
   plans: readonly RunPlan[],
-  batch: Batch,
+  batch: RunBatch,
 ): Promise<Executed> {
   if (study.execute) return study.execute(plans, batch);
   const results: RunResult[] = [];

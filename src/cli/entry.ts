@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-import { main } from './main.ts';
 /** The command `wavetank`. */
+import { main } from './main.ts';
 import { reportError } from './terminal/errors.ts';
 import { nodeIo } from './terminal/io.ts';
 import { guardStreams } from './terminal/standard-streams.ts';

@@ -14,9 +14,13 @@ import {
 const test = suite('tidy: printing');
 
 /** These files open standard output, hand it to the printer, or are the printer. */
-const PRINTING = ['entry', 'io', 'main', 'reply', 'standard-streams'].map(
-  (name) => `src/cli/${name}.ts`,
-);
+const PRINTING = [
+  'entry',
+  'main',
+  'terminal/io',
+  'terminal/reply',
+  'terminal/standard-streams',
+].map((name) => `src/cli/${name}.ts`);
 const NAMES = [
   'stdout',
   'console',

@@ -4,8 +4,8 @@
  * Resources without a cache (events, and all with --watch-cache=false) are read from etcd. One
  * change feed stands for all their watches, and starts with the first list or watch.
  *
- * Not modelled: etcd reads by the size estimator and the object counter; the initial state sent to
- * a watch of Events.
+ * Not modelled: etcd reads by the size estimator and the object counter; the initial state sent
+ * to a watch of Events.
  */
 
 import { assert, type Stream } from '../../../engine/core/index.ts';

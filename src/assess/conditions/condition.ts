@@ -1,7 +1,8 @@
+/** A condition is something that a real cluster meets, and that a scenario's runs may lack. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { Axes } from '../../analyze/figures/measured.ts';
 
-/** Something that a real cluster meets and a scenario's runs may lack, such as another leader. */
+/** One form of a condition, such as one other leader. */
 export interface RunVariant {
   /** Completes "the cluster fails", as "if etcd/2 leads" does. */
   readonly when: string;

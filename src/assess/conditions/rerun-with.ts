@@ -1,3 +1,4 @@
+/** Repeats the first replication of a case with another scenario. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { EVENTS } from '../budgets.ts';
 import { type Assessed, type Outcome, outcomeOf } from '../outcome.ts';
@@ -6,7 +7,7 @@ import { rerun, type Study } from '../study.ts';
 /** A collapse has more events than a recovery, because of its retries. */
 const EVENTS_TIMES = 5;
 
-/** Repeats the first replication with another scenario; null if the run did not finish. */
+/** Null if the run did not finish. */
 export async function rerunWith(
   scenario: Scenario,
   { runs: [first] }: Assessed,

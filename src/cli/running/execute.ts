@@ -1,6 +1,6 @@
 /** Runs a plan with a progress line; an aborted signal (Ctrl-C) ends it early. */
 
-import type { Batch, Executed } from '../../assess/study.ts';
+import type { Executed, RunBatch } from '../../assess/study.ts';
 import type { RunListener, SweepExecutor } from '../../executor/executor.ts';
 import { expectedWork } from '../../executor/expected-work.ts';
 import { NO_STORE, type RunStore, StoredExecutor } from '../../executor/stored.ts';
@@ -11,7 +11,7 @@ import type { RunResult } from '../../run/result.ts';
 import type { Io } from '../terminal/io.ts';
 import { formatDuration, ProgressDisplay } from '../terminal/progress.ts';
 
-export interface ExecuteOptions extends Batch {
+export interface ExecuteOptions extends RunBatch {
   /** The caller closes it. */
   readonly shared: SweepExecutor;
   /** Cache of results. Stored runs are reused, and finished runs are added. */

@@ -1,3 +1,4 @@
+/** Runs a study with a locked directory for its runs. */
 import type { Study } from '../../assess/study.ts';
 import { Interrupted } from '../../host/interrupted.ts';
 import { lockDirectory } from '../../store/directory-lock.ts';

@@ -37,7 +37,7 @@ export interface AskedCases<Case extends AskedCase = AskedCase> {
   givenSettings?(): Scenario['changedSettings'];
 }
 
-/** `parsed` is what `parseScenario` returned for this text and these options; null if it is invalid. */
+/** Takes what `parseScenario` returned for this text and these options. Null if it is invalid. */
 export function casesOf(
   { scenario, experiment }: ParseResult,
   text: string,

@@ -1,4 +1,4 @@
-/** The result of `run`, `sweep`, `merge` and `replay`, of the library's `runScenario` and the page. */
+/** The result of `run`, `sweep`, `merge` and `replay`, of `runScenario` and of the page. */
 
 import type { Summary } from '../../analyze/notes/notes.ts';
 import type { PointVisitor, SummaryOptions } from '../../analyze/summary.ts';

@@ -98,7 +98,7 @@ export async function simulateCases(
 
   const lasting = await withEachCase(given, (one) => withTimeForWork(one, study));
   const firstRuns = onProvisional && new FirstRuns(lasting.points, onProvisional);
-  // These runs are made side by side. The search for the deciding cases then finds most in the cache.
+  // These runs are made side by side. The deciding cases then find most of theirs in the cache.
   const seeded = await withAutoDecided(lasting, options, study, firstRuns);
   const plans = plansOf(seeded, { queue });
   const first = await execute(study, plans, { ...batch, firstRuns });
