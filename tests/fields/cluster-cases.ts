@@ -236,7 +236,7 @@ export const CLUSTER_CASES: Table = {
     'kubelet.nodeLeaseDurationSeconds': '8',
     'kubelet.nodeStatusUpdateFrequency': '1s; .nodeStatusReportFrequency=1s',
     'kubelet.syncFrequency': `1s; ${LOAD}=[]; ${OBJECTS}=[{kind: StorageClass, name: standard}, {kind: StatefulSet, claims: [{name: data}]}]`,
-    'kubelet.nodeStatusReportFrequency': '1s; .nodeStatusUpdateFrequency=1s',
+    'kubelet.nodeStatusReportFrequency': '1m; .nodeStatusUpdateFrequency=1s',
     'kubelet.serializeImagePulls': `; ${TWO_IMAGES}`,
     'kubelet.maxParallelImagePulls': `2; .serializeImagePulls=false; ${TWO_IMAGES}`,
     'kubelet.registryPullQPS': `0; .registryBurst=1; .serializeImagePulls=false; ${TWO_IMAGES}`,
