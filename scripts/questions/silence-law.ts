@@ -7,6 +7,7 @@ import { isCheck } from '../../src/analyze/verdicts/judge-sides.ts';
 import { hasFaults, lacksPods } from '../../src/analyze/verdicts/point-verdict.ts';
 import type { Paragraphs } from '../../src/output/answer.ts';
 import type { ComparisonFindings } from '../../src/questions/cases/compare/result.ts';
+import { decidingChecks } from '../../src/questions/gate/result.ts';
 import { otherLeaders } from '../../src/run/leader-placements.ts';
 import { type Asked, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';
@@ -18,7 +19,9 @@ const OWN_CONDITIONS = ['Compaction', 'SLOs'];
 
 export function summaryOf(asked: Asked): Summary | undefined {
   const { argv, reply } = asked;
-  return argv[0] === 'run' ? jsonOf(asked) : (reply.summary ?? reply.report?.summary);
+  return argv[0] === 'run'
+    ? jsonOf(asked)
+    : (reply.summary ?? (reply.report && decidingChecks(reply.report).summary));
 }
 
 /** Whether it reports on the scenario itself, and not on a drill or on other disks. */

@@ -7,9 +7,13 @@ import type { Summary } from '../../src/analyze/notes/notes.ts';
 import type { Tone } from '../../src/output/answer.ts';
 import type { Advice } from '../../src/questions/cases/advise/result.ts';
 import type { ComparisonFindings } from '../../src/questions/cases/compare/result.ts';
-import { type GateCheck, gateChecks } from '../../src/questions/gate/answer/checks.ts';
-import type { CheckReport } from '../../src/questions/gate/answer/ci.ts';
-import type { ProposalReport } from '../../src/questions/gate/answer/proposal-report.ts';
+import {
+  type ChangeResult,
+  type CheckReport,
+  type ClusterResult,
+  decidingChecks,
+} from '../../src/questions/gate/result.ts';
+import { type GateCheck, gateChecks } from '../../src/questions/gate/text/checks.ts';
 import type {
   CapacityResult,
   FoundCapacity,
@@ -36,9 +40,14 @@ export const summaryOf = (printed: Printed): Summary => replyOf(printed).summary
 export const pointOf = (printed: Printed): PointSummary => summaryOf(printed).points[0];
 export const comparisonOf = (printed: Printed): ComparisonFindings => jsonOf(printed);
 export const reportOf = (printed: Printed): CheckReport =>
-  present(replyOf(printed).report, printed);
-export const proposalOf = (printed: Printed): ProposalReport =>
-  present(reportOf(printed).proposal, printed);
+  decidingChecks(present(replyOf(printed).report, printed));
+
+/** The result of a gate that built its scenarios, with its first cluster. */
+export function proposalOf(printed: Printed): ChangeResult & ClusterResult {
+  const report = present(replyOf(printed).report, printed);
+  const result = present('clusters' in report ? report : undefined, printed);
+  return { ...result, ...result.clusters[0] };
+}
 
 /** The checks of a gate that fail, the most important first. */
 export function failuresOf(printed: Printed): GateCheck[] {

@@ -92,10 +92,10 @@ test('each pod of a CronJob costs the writes of its whole life', async () => {
 });
 
 test('kubelets that renew their Lease twice as often add one write in 10 s each', async () => {
-  const { traffic, isPerNode, harm } = (await gated({ nodeLeaseDurationSeconds: 20 })).cost;
+  const { traffic, isPerNode } = (await gated({ nodeLeaseDurationSeconds: 20 })).cost;
   const perNode = traffic!.writesPerSecond! / traffic!.nodes;
   assert.ok(Math.abs(perNode - 0.1) < 0.01, `${perNode}`);
-  assert.deepEqual([traffic?.client, isPerNode, harm], ['kubelet', true, null]);
+  assert.deepEqual([traffic?.client, isPerNode], ['kubelet', true]);
 });
 
 test('kubelets with a setting that adds no load have no cost', async () => {

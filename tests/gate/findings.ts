@@ -1,8 +1,7 @@
 /** What `gate` found about a change of manifests, in the terms of the tests' tables. */
 import { basename } from 'node:path';
-import { type GateCheck, gateChecks } from '../../src/questions/gate/answer/checks.ts';
-import { tickOf } from '../../src/questions/gate/answer/evidence.ts';
-import { accused } from '../../src/questions/gate/answer/proposal-answer.ts';
+import { type GateCheck, gateChecks } from '../../src/questions/gate/text/checks.ts';
+import { accused } from '../../src/questions/gate/verdict.ts';
 import type { Printed } from '../cli/support.ts';
 import { proposalOf, reportOf } from '../cli/typed-answers.ts';
 
@@ -29,9 +28,9 @@ export function findingsOf(printed: Printed) {
     /** The harm that the first line names. */
     harm: harms.at(0),
     accused: [...new Set(accused(proposal).map(({ file }) => basename(file)))],
-    ticked: proposal.changes.filter((one) => tickOf(one, proposal)).map(({ object }) => object),
+    ticked: proposal.changes.filter(({ hasTick }) => hasTick).map(({ object }) => object),
     effects: proposal.changes.flatMap(({ effects }) => effects),
-    ways: [...new Set(proposal.changes.flatMap(({ ways = [] }) => ways))],
+    ways: [...new Set(proposal.changes.flatMap(({ ways }) => ways))],
   };
 }
 

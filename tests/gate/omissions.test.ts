@@ -1,10 +1,10 @@
 /** What a change leaves open, as far as the manifests show it. Nothing is simulated. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { omissionLines, reportedOmissions } from '../../src/questions/gate/answer/omissions.ts';
 import { itemsAt } from '../../src/questions/gate/cluster/merge.ts';
 import { readManifests } from '../../src/questions/gate/proposal/manifests.ts';
 import { manifestProposal } from '../../src/questions/gate/proposal/proposal.ts';
+import { omissionLines, reportedOmissions } from '../../src/questions/gate/text/omissions.ts';
 import { assertShape } from '../support/shape.ts';
 import { inStore, web, webhook, yaml } from './repository.ts';
 

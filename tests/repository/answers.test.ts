@@ -273,9 +273,7 @@ const twice = (east: number, west: number) => ({
 
 test('simulates an identical change once, and names its clusters', async () => {
   await expect(repository(twice(2, 2), twice(3, 3)), 0, {
-    clusters: ['east', 'west'],
-    changes: [{ role: 'harmless' }],
-    others: [],
+    clusters: [{ names: ['east', 'west'], changes: [{ role: 'harmless' }] }],
     unjudged: [],
     files: { judged: [fileNamed('east/web.yaml'), fileNamed('west/web.yaml')] },
   });
@@ -287,8 +285,7 @@ test('judges each cluster by itself, and lets the user choose', async () => {
     top,
     99,
     {
-      clusters: ['west'],
-      others: [{ proposal: { clusters: ['east'], changes: [{ role: 'harmless' }] } }],
+      clusters: [{ names: ['west'] }, { names: ['east'], changes: [{ role: 'harmless' }] }],
     },
     '--junit',
     junit,
@@ -328,9 +325,10 @@ test('gives each cluster its own --over', async () => {
     top,
     99,
     {
-      clusters: ['west'],
-      nodes: 1,
-      others: [{ proposal: { clusters: ['east'], nodes: 4, changes: [{ role: 'harmless' }] } }],
+      clusters: [
+        { names: ['west'], nodes: 1 },
+        { names: ['east'], nodes: 4, changes: [{ role: 'harmless' }] },
+      ],
     },
     ...over,
   );

@@ -6,9 +6,10 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { noColors } from '../../src/output/colors.ts';
 import { screenText } from '../../src/output/render/terminal.ts';
-import { gateChecks } from '../../src/questions/gate/answer/checks.ts';
-import { gateAnswer } from '../../src/questions/gate/answer/gate-answer.ts';
-import { checkResults, gateStatus } from '../../src/questions/gate/judge/baseline.ts';
+import { checkResults } from '../../src/questions/gate/judge/baseline.ts';
+import { gateChecks } from '../../src/questions/gate/text/checks.ts';
+import { writtenAnswer } from '../../src/questions/gate/text/written.ts';
+import { gateStatus } from '../../src/questions/gate/verdict.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
 import { answerText, openingText, verdictText } from '../cli/answer-text.ts';
 import { call, replyOf, temporaryFolder } from '../cli/support.ts';
@@ -195,7 +196,7 @@ test('a baseline without health still gates memory, and the gate says what it le
   assertShape(gateChecks(report)[0].change?.facts, { kind: 'memory', component: 'kube-apiserver' });
   assertShape(report.changes, lacking({ facts: { kind: 'health' } }));
   assert.equal(report.skipped?.length, 1);
-  record(screenText(gateAnswer(report, ''), noColors));
+  record(screenText(writtenAnswer(report), noColors));
 });
 
 test("compare lists the user's own loads first, kubectl among them", async () => {

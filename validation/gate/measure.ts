@@ -12,7 +12,8 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { withPart } from '../../scripts/page-part.ts';
-import { checkResults, gateStatus } from '../../src/questions/gate/judge/baseline.ts';
+import { checkResults } from '../../src/questions/gate/judge/baseline.ts';
+import { gateStatus } from '../../src/questions/gate/verdict.ts';
 import { planRuns, type RunPlan } from '../../src/run/plan.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { decodeRun, encodeRun } from '../../src/run/result-codec.ts';

@@ -5,16 +5,16 @@ import { type Command, Option } from 'commander';
 import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { UserError } from '../../host/user-error.ts';
-import { githubAnnotations } from '../../questions/gate/answer/annotations.ts';
-import { type CheckReport, checkAnswer, checkMarkdown } from '../../questions/gate/answer/ci.ts';
-import { gateJson } from '../../questions/gate/answer/json.ts';
-import { type ReportFlags, reportFiles } from '../../questions/gate/answer/reports.ts';
-import type { WrittenOptions } from '../../questions/gate/as-written.ts';
-import { judgeAsWritten } from '../../questions/gate/as-written.ts';
+import { checkAnswer, gateJson } from '../../questions/gate/answer.ts';
+import { judgeAsWritten, type WrittenOptions } from '../../questions/gate/as-written.ts';
 import { askGate, type GateQuestion, tolerancesOf } from '../../questions/gate/ask.ts';
 import type { SelectionFlags } from '../../questions/gate/clusters.ts';
-import { gateStatus } from '../../questions/gate/judge/baseline.ts';
 import type { ClusterFlags } from '../../questions/gate/layers.ts';
+import type { GateResult } from '../../questions/gate/result.ts';
+import { githubAnnotations } from '../../questions/gate/text/annotations.ts';
+import { checkMarkdown } from '../../questions/gate/text/ci.ts';
+import { type ReportFlags, reportFiles } from '../../questions/gate/text/reports.ts';
+import { gateStatus } from '../../questions/gate/verdict.ts';
 import { PROFILES } from '../../questions/plan/size/profiles.ts';
 import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { type InputFlags, readGateInputs } from '../../sources/gate/inputs.ts';
@@ -37,10 +37,8 @@ import {
   withExecutor,
 } from '../flags/options.ts';
 import { withRendering } from '../flags/rendering.ts';
-import type { WrittenFlags } from '../inputs/gate-sides.ts';
-import { readWrittenSides } from '../inputs/gate-sides.ts';
-import type { SimulationFlags } from '../running/gate-simulation.ts';
-import { GateSimulation } from '../running/gate-simulation.ts';
+import { readWrittenSides, type WrittenFlags } from '../inputs/gate-sides.ts';
+import { GateSimulation, type SimulationFlags } from '../running/gate-simulation.ts';
 import { ErrorLog } from '../terminal/error-log.ts';
 import { reportError } from '../terminal/errors.ts';
 import type { CommandIo, Io } from '../terminal/io.ts';
@@ -64,10 +62,10 @@ export interface GateCommandOptions
  * command. Their token is a hash of all names, so no name can contain it.
  */
 function workflowCommands(
-  report: CheckReport,
+  report: GateResult,
   { isOnGithub }: ReportFlags,
 ): Pick<Reply, 'raw' | 'trailer'> {
-  if (!isOnGithub || report.proposal === undefined) return {};
+  if (!isOnGithub || !('clusters' in report)) return {};
   const token = createHash('sha256').update(checkMarkdown(report)).digest('hex');
   return {
     raw: `${githubAnnotations(report)}::stop-commands::${token}\n`,
@@ -81,7 +79,7 @@ function judged(
   given: GateCommandOptions,
   simulation: GateSimulation,
   io: Io,
-): Promise<CheckReport> {
+): Promise<GateResult> {
   const options = { ...given, tolerances: tolerancesOf(given.tolerance) };
   const inputs = readGateInputs(paths, options, { ...io, ...sourceIo(io) });
   const question: GateQuestion = {
@@ -115,7 +113,7 @@ async function gateCommand(
       code: gateStatus(report),
       report,
       answers: [checkAnswer(report)],
-      json: () => gateJson(report, gateStatus(report)),
+      json: () => gateJson(report),
       ...(given.output !== 'json' && workflowCommands(report, given)),
     };
   } catch (error) {

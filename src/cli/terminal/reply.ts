@@ -4,7 +4,7 @@ import type { Summary } from '../../analyze/notes/notes.ts';
 import { type Answer, span } from '../../output/answer.ts';
 import { markdownText } from '../../output/render/markdown.ts';
 import { detailsText, screenText } from '../../output/render/terminal.ts';
-import type { CheckReport } from '../../questions/gate/answer/ci.ts';
+import type { GateResult } from '../../questions/gate/result.ts';
 import type { ReplayOutcome } from '../../questions/replay/result.ts';
 import type { RunWarning } from '../../run/result.ts';
 import type { AnswerStart, Provisional, Streams } from './io.ts';
@@ -14,7 +14,7 @@ export type OutputFormat = 'text' | 'json' | 'csv' | 'markdown';
 /** The data behind the parts of an answer that have no JSON form. */
 interface ReplyFacts {
   /** Of `gate`. */
-  readonly report?: CheckReport;
+  readonly report?: GateResult;
   /** Of `sweep`. */
   readonly summary?: Summary;
   readonly reusedRuns?: number;

@@ -1,32 +1,36 @@
 /** Joins the clusters' reports, and puts each changed file into exactly one state. */
+
 import { groupBy } from '../../../engine/core/index.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
-import type { CheckReport } from './answer/ci.ts';
-import { reportedOmissions } from './answer/omissions.ts';
-import type { FileAccount, ProposalReport } from './answer/proposal-report.ts';
-import { gateStatus } from './judge/baseline.ts';
 import type { JudgedProposal } from './judge/judge.ts';
 import type { ChangeOmission } from './proposal/omission.ts';
 import type { Proposal } from './proposal/types.ts';
 import type { ClusterChange, RepositoryChange } from './repository-change.ts';
+import type { ChangeResult, ClusterResult, FileAccount, JudgedChange } from './result.ts';
+import { isNamedBy } from './text/evidence.ts';
+import { reportedOmissions } from './text/omissions.ts';
+import { gateStatus, isUndecided } from './verdict.ts';
 
 /** Clusters whose scenarios are equal, with the runs of the first. */
 export interface JudgedCluster extends JudgedProposal {
   readonly members: readonly { readonly cluster: ClusterChange; readonly proposal: Proposal }[];
 }
 
+export type JudgedChanges = Omit<ChangeResult, 'name'> & Pick<JudgedProposal, 'standard'>;
+
 const PARTIAL = 'Applications that the change does not touch have no effect on the result.';
-const NOTHING: ProposalReport = {
-  changes: [],
-  unjudged: [],
-  unread: [],
-  assumptions: [],
-  cautions: [],
-  rejected: [],
+const NOTHING: ClusterResult = {
+  names: [],
   nodes: 0,
   hasAssumedNodes: false,
+  changes: [],
+  cost: null,
+  tolerated: [],
+  drainGaps: [],
+  rejected: [],
   seeds: 0,
   reruns: 0,
+  compared: { name: '', thresholds: [], changes: [] },
 };
 
 function omissionsOf(change: RepositoryChange, judged: readonly JudgedCluster[]): ChangeOmission[] {
@@ -87,64 +91,58 @@ function filesOf(
   };
 }
 
-function named({ report, members }: JudgedCluster): CheckReport & { proposal: ProposalReport } {
-  const { proposal = NOTHING } = report;
-  const own = members[0].proposal;
-  const clusters = members.flatMap(({ cluster }) => printable(cluster.name) || []);
-  const assumed = members.flatMap(({ cluster }) => cluster.assumptions).map(printable);
-  const changes = proposal.changes.flatMap((change) => {
+function named({ cluster, members }: JudgedCluster): ClusterResult {
+  const [{ proposal }] = members;
+  const changes = cluster.changes.flatMap((change) => {
     const { causes, isOpaque } =
-      own.changes.find(({ object, file }) => object === change.object && file === change.file) ??
-      {};
+      proposal.changes.find(
+        ({ object, file }) => object === change.object && file === change.file,
+      ) ?? {};
     return isOpaque && change.role === 'harmless' ? [] : { ...change, causes };
   });
   return {
-    ...report,
-    proposal: {
-      ...proposal,
-      changes,
-      clusters,
-      assumptions: [...proposal.assumptions, ...assumed],
-    },
+    ...cluster,
+    names: members.flatMap((one) => printable(one.cluster.name) || []),
+    changes,
   };
+}
+
+/** A change gets a tick for its evidence, unless an omission of any cluster is about it. */
+export function withOmissions(
+  clusters: readonly ClusterResult[],
+  omissions: readonly ChangeOmission[],
+): Pick<ChangeResult, 'clusters' | 'unjudged' | 'unread'> {
+  const { unjudged, unread } = reportedOmissions(omissions);
+  const ticked = (cluster: ClusterResult): JudgedChange[] => {
+    const isOpen = isUndecided(cluster);
+    return cluster.changes.map((one) => ({
+      ...one,
+      hasTick: !isOpen && one.evidence !== undefined && !isNamedBy([...unjudged, ...unread], one),
+    }));
+  };
+  return { clusters: clusters.map((one) => ({ ...one, changes: ticked(one) })), unjudged, unread };
 }
 
 /** The cluster with the worst verdict leads. */
 export function accounted(
   change: RepositoryChange,
   judged: readonly JudgedCluster[],
-): JudgedProposal {
-  const statusOf = ({ report }: JudgedCluster): number =>
-    gateStatus({ ...report, uncompared: undefined, proposal: undefined });
+): JudgedChanges {
   const simulated = judged
     .filter(({ members }) => members[0].proposal.changes.length > 0)
-    .sort((a, b) => statusOf(b) - statusOf(a));
-  const reports = simulated.map(named);
-  const [lead = { name: '', thresholds: [], changes: [], proposal: NOTHING }, ...others] = reports;
+    .sort((a, b) => gateStatus(b.cluster.compared) - gateStatus(a.cluster.compared));
   const omissions = omissionsOf(change, judged);
-  const { unjudged, unread } = reportedOmissions(omissions);
-  const all = (key: 'assumptions' | 'cautions'): string[] => [
-    ...new Set(reports.flatMap(({ proposal }) => proposal[key])),
-  ];
-  const proposal: ProposalReport = {
-    ...lead.proposal,
-    unjudged,
-    unread,
-    assumptions: [
-      ...all('assumptions'),
-      ...(change.isPartial && reports.length > 0 ? [PARTIAL] : []),
-    ],
-    cautions: [...change.cautions.map(printable), ...all('cautions')],
-    files: filesOf(change, judged, omissions),
-    others: others.map((report) => ({
-      ...report,
-      uncompared: undefined,
-      proposal: { ...report.proposal, unjudged: [], unread: [] },
-    })),
-  };
+  const assumptions = simulated.flatMap((one) => [
+    ...one.assumptions,
+    ...one.members.flatMap(({ cluster }) => cluster.assumptions).map(printable),
+  ]);
+  const cautions = simulated.flatMap((one) => one.cautions);
+  const isSimulated = simulated.length > 0;
   return {
-    report: { ...lead, uncompared: unread[0]?.text, proposal },
-    omissions,
+    ...withOmissions(isSimulated ? simulated.map(named) : [NOTHING], omissions),
+    assumptions: [...new Set(assumptions), ...(change.isPartial && isSimulated ? [PARTIAL] : [])],
+    cautions: [...change.cautions.map(printable), ...new Set(cautions)],
+    files: filesOf(change, judged, omissions),
     standard: simulated[0]?.standard,
   };
 }

@@ -11,8 +11,8 @@ import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import { type ResultSet, summarizeSet } from '../../store/result-set.ts';
 import { type AskedSide, decidedSides, isStored, simulatedSet } from '../cases/sides.ts';
 import { addedOfSides } from './added-figures.ts';
-import type { CheckReport } from './answer/ci.ts';
 import { checkResults, failuresUnderConditions, type GateOptions } from './judge/baseline.ts';
+import type { CheckReport } from './result.ts';
 
 export interface WrittenSides {
   readonly head: AskedSide;

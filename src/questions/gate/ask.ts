@@ -1,21 +1,23 @@
 /** `wavetank gate`: judges manifests, a scenario or stored results against a baseline. */
 
-import type { Tolerances } from '../../analyze/verdicts/tolerances.ts';
-import { DEFAULT_TOLERANCES, withTolerances } from '../../analyze/verdicts/tolerances.ts';
+import {
+  DEFAULT_TOLERANCES,
+  type Tolerances,
+  withTolerances,
+} from '../../analyze/verdicts/tolerances.ts';
 import { UserError } from '../../host/user-error.ts';
+import type { JudgedChanges } from './account.ts';
+import { withOmissions } from './account.ts';
 import { addedOfSides } from './added-figures.ts';
-import type { CheckReport } from './answer/ci.ts';
-import type { SelectionFlags } from './clusters.ts';
-import { judgeClusters } from './clusters.ts';
+import { judgeClusters, type SelectionFlags } from './clusters.ts';
 import { lacksLoad } from './exercises/standard.ts';
 import type { GateInputs, GateSide } from './inputs.ts';
-import { gateStatus } from './judge/baseline.ts';
-import type { ChangeOptions, JudgedProposal } from './judge/judge.ts';
-import { judgeProposal } from './judge/judge.ts';
+import { type ChangeOptions, judgeProposal } from './judge/judge.ts';
 import type { SimulatedSide } from './judge/side-checks.ts';
-import type { ClusterFlags } from './layers.ts';
-import { plainScenario, proposalOfScenario } from './layers.ts';
+import { type ClusterFlags, plainScenario, proposalOfScenario } from './layers.ts';
+import type { CheckReport, GateResult } from './result.ts';
 import type { GateStudy } from './scenarios.ts';
+import { gateStatus } from './verdict.ts';
 
 export interface GateQuestion extends ClusterFlags, SelectionFlags, ChangeOptions {
   readonly strict?: boolean;
@@ -64,25 +66,24 @@ export async function askGate(
   inputs: GateInputs,
   question: GateQuestion,
   study: GateStudy,
-): Promise<CheckReport> {
+): Promise<GateResult> {
   if (!isProposal(inputs, question)) return question.judgeAsWritten();
   const { head, base } = inputs;
   const { name } = head;
   if (typeof base === 'string')
     return { name, thresholds: [], changes: [], uncompared: `${base}, so nothing was compared` };
-  const ofScenario = async (): Promise<JudgedProposal> => {
+  const ofScenario = async (): Promise<JudgedChanges> => {
     const { proposal, sources } = await proposalOfScenario(inputs, base ?? head, question);
     study.sources = sources;
-    return judgeProposal(proposal, study, question);
+    const { cluster, omissions, ...rest } = await judgeProposal(proposal, study, question);
+    return { ...withOmissions([cluster], omissions), ...rest };
   };
-  const { report, standard } = await (head.kind === 'manifests'
+  const { standard, ...judged } = await (head.kind === 'manifests'
     ? judgeClusters(inputs, base, question, study)
     : ofScenario());
   if (standard) await question.onStandard(standard.before, standard.after);
-  const isRefused = question.strict && report.proposal?.unjudged.length && gateStatus(report) === 0;
-  const uncompared = isRefused
-    ? 'some changes were not judged, and --strict is set'
-    : report.uncompared;
   const [before, after] = [standard?.before, standard?.after].map((side) => (side ? [side] : []));
-  return { ...report, name, uncompared, added: addedOfSides(question.show, before, after) };
+  const result = { name, ...judged, added: addedOfSides(question.show, before, after) };
+  const isRefused = question.strict && judged.unjudged.length > 0 && gateStatus(result) === 0;
+  return isRefused ? { ...result, isRefused: true } : result;
 }

@@ -3,10 +3,11 @@
 import { groupBy } from '../../../engine/core/index.ts';
 import { at, textOf } from '../../import/text/json.ts';
 import { listed } from '../../import/text/listed.ts';
+import type { JudgedChanges } from './account.ts';
 import { accounted, type JudgedCluster } from './account.ts';
 import type { GateInputs, GateSide, GivenLayer, GivenVersion } from './inputs.ts';
 import { requireTools, sideError } from './inputs.ts';
-import { type ChangeOptions, type JudgedProposal, judgeProposal } from './judge/judge.ts';
+import { type ChangeOptions, judgeProposal } from './judge/judge.ts';
 import { type ClusterFlags, plainScenario, proposalOfCluster } from './layers.ts';
 import type { ClusterChange, RepositoryChange } from './repository-change.ts';
 import type { GateStudy } from './scenarios.ts';
@@ -49,7 +50,7 @@ export async function judgeClusters(
   base: GateSide | undefined,
   flags: Flags,
   study: GateStudy,
-): Promise<JudgedProposal> {
+): Promise<JudgedChanges> {
   const layers = inputs.layers();
   const wanted = [...flags.cluster, ...layers.flatMap(({ cluster }) => cluster ?? [])];
   const kubeVersions = givenVersions(layers, flags);

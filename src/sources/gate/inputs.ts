@@ -3,8 +3,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert } from '../../../engine/core/index.ts';
-import type { ReportFlags } from '../../questions/gate/answer/reports.ts';
-import { reportFiles } from '../../questions/gate/answer/reports.ts';
 import type {
   ClusterSelection,
   GateInputs,
@@ -13,6 +11,8 @@ import type {
 } from '../../questions/gate/inputs.ts';
 import { sideError } from '../../questions/gate/inputs.ts';
 import type { RepositoryChange } from '../../questions/gate/repository-change.ts';
+import type { ReportFlags } from '../../questions/gate/text/reports.ts';
+import { reportFiles } from '../../questions/gate/text/reports.ts';
 import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
 import { checkReportFiles } from '../../store/gate-files.ts';

@@ -1,5 +1,4 @@
 /** What a change costs the control plane. Each figure is the change minus the baseline. */
-import type { ControlPlaneComponent } from '../../../../spec/scenario/index.ts';
 
 /** A figure is absent unless it is larger than chance. */
 export interface TrafficCost {
@@ -38,21 +37,9 @@ export interface ClientCost {
   readonly isPerNode?: boolean;
 }
 
-/** Only for programs that were written against 0.7.0. */
-export interface HarmSize {
-  readonly nodes: number;
-  readonly component: ControlPlaneComponent;
-  readonly resource: 'cpu' | 'memory';
-  /** Cores or bytes at that size. */
-  readonly before: number;
-  readonly after: number;
-}
-
 export interface ChangeCost extends StorageCost, ClientCost {
   readonly nodes: number;
   readonly traffic?: MeasuredTraffic;
   /** Of `podsPerDay`, in a cluster without add-ons. */
   readonly cronTraffic?: TrafficCost;
-  /** Always null. Only a run with `--nodes` shows whether a larger cluster is harmed. */
-  readonly harm?: HarmSize | null;
 }

@@ -13,11 +13,7 @@ import { hasHealth } from '../../../analyze/verdicts/health-changes.ts';
 import { type Change, isCheck, judgeSides } from '../../../analyze/verdicts/judge-sides.ts';
 import { evaluateThresholds } from '../../../analyze/verdicts/scenario-thresholds.ts';
 import { stepSelector, stepsOf } from '../../../analyze/verdicts/step-changes.ts';
-import {
-  type ExitStatus,
-  evaluateExpectation,
-  exitStatusOf,
-} from '../../../analyze/verdicts/thresholds.ts';
+import { evaluateExpectation } from '../../../analyze/verdicts/thresholds.ts';
 import { changeLimits } from '../../../assess/change-limits.ts';
 import { leaderCases } from '../../../assess/leader-cases.ts';
 import type { Study } from '../../../assess/study.ts';
@@ -25,10 +21,7 @@ import { stepOutcome } from '../../../output/compare/check-text.ts';
 import { type CheckedChange, checkedChange } from '../../../output/compare/checked-change.ts';
 import { benchmarkOf } from '../../../scenario/derived/benchmark.ts';
 import type { ResultPoint, ResultSet } from '../../../store/result-set.ts';
-import { objectionsIn } from '../answer/checks.ts';
-import type { Checked, CheckReport } from '../answer/ci.ts';
-import { obstacleOf } from '../answer/gate-answer.ts';
-import { refusalsIn } from '../answer/omissions.ts';
+import type { Checked, CheckReport } from '../result.ts';
 
 /** `--seeds` adds no runs to stored results. */
 const MORE_RUNS = 'raise `replications` in the scenario';
@@ -155,11 +148,4 @@ export async function failuresUnderConditions(
     }
   }
   return failures;
-}
-
-export function gateStatus(report: CheckReport): ExitStatus {
-  const checks = [...report.thresholds.map(({ threshold }) => threshold), ...report.changes];
-  const verdicts = [...checks, ...objectionsIn(report)].map(({ verdict }) => verdict);
-  if (refusalsIn(report.proposal).length > 0) verdicts.push('fail');
-  return exitStatusOf(obstacleOf(report) === '' ? verdicts : [...verdicts, 'inconclusive']);
 }

@@ -2,10 +2,10 @@
 import { decidingFilter } from '../../../analyze/runs/pods.ts';
 import { objectText } from '../../../import/text/object-names.ts';
 import type { CheckedChange } from '../../../output/compare/checked-change.ts';
-import type { Doubt } from '../answer/proposal-report.ts';
 import { setKey } from '../cluster/merge.ts';
 import { missingClaims } from '../cluster/missing-storage.ts';
 import type { Proposal } from '../proposal/types.ts';
+import type { Doubt } from '../result.ts';
 import type { ChangeComparison } from './comparisons.ts';
 import { unplacedPods } from './run-objects.ts';
 

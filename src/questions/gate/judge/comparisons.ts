@@ -7,10 +7,10 @@ import type { RunVariant } from '../../../assess/conditions/condition.ts';
 import { simulateUndisturbed } from '../../../assess/faults/canary-copy.ts';
 import type { Study } from '../../../assess/study.ts';
 import { illHealth } from '../../../output/diagnosis/headline.ts';
-import type { Checked } from '../answer/ci.ts';
 import type { Exercise, ScenarioSource } from '../exercises/exercise.ts';
 import type { ManifestClient } from '../proposal/clients.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
+import type { Checked } from '../result.ts';
 import { checkedDurations, type GateOptions } from './baseline.ts';
 import {
   checkExercise,

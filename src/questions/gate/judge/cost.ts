@@ -101,7 +101,7 @@ export async function costOf(
       traffic = (await steadyTraffic(sides, first, study)) ?? traffic;
   }
   const clients = clientCost(first.before.scenario, first.after.scenario);
-  const cost = { nodes: nodesIn(first), ...storage, ...clients, traffic, harm: null };
+  const cost = { nodes: nodesIn(first), ...storage, ...clients, traffic };
   if (storage.podsPerDay && !study.setsCluster)
     return { ...cost, cronTraffic: await cronTraffic(proposal, storage.podsPerDay, study) };
   const hasClients = proposal.clients.length > 0 || clients.polls?.length;

@@ -7,12 +7,10 @@ import { seedSteps, withEnoughSeeds } from '../../../assess/seeds.ts';
 import { type Blame, blame } from '../../../assess/trial/blame.ts';
 import type { CheckedChange } from '../../../output/compare/checked-change.ts';
 import { totalNodes } from '../../../scenario/derived/counts.ts';
-import type { Checked, CheckReport } from '../answer/ci.ts';
-import { reportedOmissions } from '../answer/omissions.ts';
-import type { Doubt } from '../answer/proposal-report.ts';
 import { type Exercise, isRoutine, type Preview } from '../exercises/exercise.ts';
 import { exercisesOf } from '../exercises/selection.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
+import type { ChangeResult, Checked, CheckReport, ClusterResult, Doubt } from '../result.ts';
 import type { GateOptions } from './baseline.ts';
 import { modelCautions } from './cautions.ts';
 import { claimDoubt } from './claim-doubt.ts';
@@ -40,8 +38,6 @@ import type { SimulatedSide } from './side-checks.ts';
 import { dependsOnNodes } from './stalls.ts';
 import { isAmong } from './subject.ts';
 
-export type { ChangeStudy } from './comparisons.ts';
-
 export interface ChangeOptions extends Pick<GateOptions, 'maxChange' | 'tolerances'> {
   /** The paired runs of each exercise. By default they are added until the result is clear. */
   readonly seeds?: number;
@@ -49,8 +45,9 @@ export interface ChangeOptions extends Pick<GateOptions, 'maxChange' | 'toleranc
   readonly needsDurations?: boolean;
 }
 
-export interface JudgedProposal {
-  readonly report: CheckReport;
+export interface JudgedProposal extends Pick<ChangeResult, 'assumptions' | 'cautions'> {
+  /** It has no names and no ticks yet. */
+  readonly cluster: ClusterResult;
   /** Those of the proposal and of the runs. */
   readonly omissions: Proposal['omissions'];
   /** The runs of the standard load, or of the steady cluster; absent if nothing was simulated. */
@@ -365,27 +362,29 @@ export async function judgeProposal(
     harmful?.doubt ?? (inherited.length > 0 ? { kind: 'baseline' as const } : undefined);
   const durations = all.flatMap((one) => one.durations);
   const lacksDurations = options.needsDurations && all.length > 0 && durations.length === 0;
-  const { omissions, ...described } = await proposalReport(proposal, study, all, guilt);
-  const { unjudged, unread } = reportedOmissions(omissions);
+  const { omissions, assumptions, cautions, ...described } = await proposalReport(
+    proposal,
+    study,
+    all,
+    guilt,
+  );
   const summary = all.length > 0 ? await summaryOf(all, study) : undefined;
-  const report: CheckReport = {
+  const compared: CheckReport = {
     name: '',
     thresholds: [...all.flatMap(({ thresholds }) => thresholds), ...inherited],
     changes: all.flatMap(({ changes }) => changes),
     durations: lacksDurations ? await judge.standardDurations() : durations,
-    ...(unread.length > 0 && { uncompared: unread[0].text }),
-    ...(summary && { summary }),
-    proposal: {
-      ...described,
-      cautions: [...(summary ? modelCautions(summary, all) : []), ...described.cautions],
-      unjudged,
-      unread,
-      cost: await costOf(proposal, study, all),
-      doubt,
-      nodes: all.length > 0 ? nodesIn(all[0]) : 0,
-      reruns: judge.reruns,
-    },
+    summary,
+    injectsFaults: true,
   };
+  const cost = (await costOf(proposal, study, all)) ?? null;
+  const nodes = all.length > 0 ? nodesIn(all[0]) : 0;
   const { before, after } = all[0] ?? {};
-  return { report, omissions, standard: before && { before, after } };
+  return {
+    cluster: { names: [], nodes, ...described, cost, doubt, reruns: judge.reruns, compared },
+    omissions,
+    assumptions,
+    cautions: [...(summary ? modelCautions(summary, all) : []), ...cautions],
+    standard: before && { before, after },
+  };
 }

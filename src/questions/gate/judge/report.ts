@@ -8,12 +8,12 @@ import { at, keyOf } from '../../../import/text/json.ts';
 import { listed } from '../../../import/text/listed.ts';
 import { formatCount, formatSeconds, inWords } from '../../../output/format.ts';
 import { printable } from '../../../scenario/syntax/saved-text.ts';
-import type { BoundClient, JudgedChange, ProposalReport } from '../answer/proposal-report.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
 import { mayOverlap, periodSeconds } from '../exercises/overlap.ts';
 import type { ManifestClient } from '../proposal/clients.ts';
 import { type ChangeOmission, omissionOf } from '../proposal/omission.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
+import type { BoundClient, ChangeResult, ClusterResult, JudgedChange } from '../result.ts';
 import { cautionsOf, drainGaps, toleratedHarms } from './cautions.ts';
 import { type ChangeComparison, type ChangeStudy, fails } from './comparisons.ts';
 import { evidenceFor } from './counts.ts';
@@ -192,6 +192,7 @@ function judgedChanges(
         ways: used.map(({ way }) => way),
         role,
         evidence: typeof found === 'string' ? undefined : found,
+        hasTick: false,
       };
     });
   return { changes, untried };
@@ -209,7 +210,9 @@ export async function proposalReport(
   all: readonly ChangeComparison[],
   guilt: ReadonlyMap<ManifestChange, JudgedChange['role']>,
 ): Promise<
-  Omit<ProposalReport, 'nodes' | 'reruns' | 'unjudged' | 'unread'> & Pick<Proposal, 'omissions'>
+  Omit<ClusterResult, 'names' | 'nodes' | 'cost' | 'reruns' | 'compared'> &
+    Pick<ChangeResult, 'assumptions' | 'cautions'> &
+    Pick<Proposal, 'omissions'>
 > {
   const rules = all.flatMap(({ trial: { exercise } }) =>
     exercise.kind === 'rollout' ? exercise.rules : [],

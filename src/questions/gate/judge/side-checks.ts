@@ -8,8 +8,8 @@ import { passedIfFarBelow } from '../../../assess/few-samples.ts';
 import type { CheckedChange } from '../../../output/compare/checked-change.ts';
 import { MODEL_REVISION, VERSION } from '../../../run/version.ts';
 import type { ResultPoint } from '../../../store/result-set.ts';
-import type { Checked } from '../answer/ci.ts';
 import { STANDARD_STEPS } from '../exercises/standard.ts';
+import type { Checked } from '../result.ts';
 import { checkedDurations, type GateOptions, gatedChanges } from './baseline.ts';
 
 export interface SimulatedSide extends ResultPoint {

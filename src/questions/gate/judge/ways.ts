@@ -2,9 +2,9 @@
 
 import { targetText } from '../../../output/drills/case-text.ts';
 import { formatSeconds } from '../../../output/format.ts';
-import type { ExerciseWay } from '../answer/proposal-report.ts';
 import type { AppliedWorkload, Exercise } from '../exercises/exercise.ts';
 import type { ManifestClient } from '../proposal/clients.ts';
+import type { ExerciseWay } from '../result.ts';
 import type { ChangeComparison } from './comparisons.ts';
 import { callsTo } from './counts.ts';
 import { failsHost } from './exercise-checks.ts';

@@ -6,9 +6,9 @@ import type { CheckedChange } from '../../../output/compare/checked-change.ts';
 import { inWindow, thresholdValue } from '../../../output/figures.ts';
 import { formatValue } from '../../../output/format.ts';
 import { sloTitle } from '../../../scenario/thresholds/slos.ts';
+import type { CheckReport, ClusterResult, GateResult } from '../result.ts';
+import { refusalsIn, uncomparedIn, unjudgedControlPlane } from '../verdict.ts';
 import { causeOf, type GateCheck, gateChecks, triedOf } from './checks.ts';
-import type { CheckReport } from './ci.ts';
-import { refusalsIn, unjudgedControlPlane } from './omissions.ts';
 
 export function thresholdName({ metric, expect, window }: ThresholdResult): string {
   return `${sloTitle(metric)} ${expect}${inWindow(window)}`;
@@ -63,31 +63,9 @@ function described(check: GateCheck): Pick<Case, 'name' | 'message'> {
   return { name: thresholdName(check.threshold), message: found(check.threshold) };
 }
 
-/** The cases that do not pass come first. */
-export function casesOf(report: CheckReport): Case[] {
-  const { incomplete = [], uncompared = [], proposal } = report;
-  const name = [report.name, ...(proposal?.clusters ?? [])].join(' ');
-  const obstacles = (
-    expected: string,
-    verdict: string,
-    messages: string | readonly string[],
-  ): Case[] =>
-    [messages].flat().map((message) => ({ suite: name, name: expected, verdict, message }));
-  const refusals = refusalsIn(proposal).map(({ text }) => text);
+function checkCases(name: string, report: CheckReport): Case[] {
   const suite = (axes: string, kind: string) => `${name}${axes === '' ? '' : ` ${axes}`}${kind}`;
   return [
-    ...obstacles('a real cluster can apply the change', 'fail', refusals),
-    ...obstacles(
-      'the results are compared with a baseline',
-      'inconclusive',
-      refusals.length > 0 ? [] : uncompared,
-    ),
-    ...obstacles(
-      'the control plane is judged',
-      'inconclusive',
-      unjudgedControlPlane(proposal) || [],
-    ),
-    ...obstacles('the results are complete', 'incomplete', incomplete),
     ...gateChecks(report).map((check) => ({
       verdict: check.verdict,
       axes: check.axes,
@@ -102,6 +80,30 @@ export function casesOf(report: CheckReport): Case[] {
       verdict: threshold.verdict,
       message: found(threshold),
     })),
-    ...(proposal?.others ?? []).flatMap((one) => casesOf({ ...one, name: report.name })),
+  ];
+}
+
+const COMPARED = 'the results are compared with a baseline';
+
+/** The cases that do not pass come first. */
+export function casesOf(result: GateResult): Case[] {
+  const suiteOf = (cluster?: ClusterResult): string =>
+    [result.name, ...(cluster?.names ?? [])].join(' ');
+  const suite = suiteOf('clusters' in result ? result.clusters[0] : undefined);
+  const obstacles = (name: string, verdict: string, ...messages: readonly string[]): Case[] =>
+    messages.filter(Boolean).map((message) => ({ suite, name, verdict, message }));
+  if (!('clusters' in result)) {
+    return [
+      ...obstacles(COMPARED, 'inconclusive', result.uncompared ?? ''),
+      ...obstacles('the results are complete', 'incomplete', ...(result.incomplete ?? [])),
+      ...checkCases(suite, result),
+    ];
+  }
+  const refusals = refusalsIn(result).map(({ text }) => text);
+  return [
+    ...obstacles('a real cluster can apply the change', 'fail', ...refusals),
+    ...obstacles(COMPARED, 'inconclusive', refusals.length > 0 ? '' : uncomparedIn(result)),
+    ...obstacles('the control plane is judged', 'inconclusive', unjudgedControlPlane(result)),
+    ...result.clusters.flatMap((cluster) => checkCases(suiteOf(cluster), cluster.compared)),
   ];
 }

@@ -26,7 +26,7 @@ import {
   untriedText,
 } from '../../../output/diagnosis/trial-text.ts';
 import { isHealthThreshold } from '../../../scenario/thresholds/slos.ts';
-import type { Checked, CheckReport } from './ci.ts';
+import type { Checked, CheckReport } from '../result.ts';
 
 interface CheckFindings {
   readonly verdict: Verdict;
@@ -126,12 +126,11 @@ function changeCheck(change: CheckedChange, report: CheckReport): GateCheck {
   };
 }
 
-/** A gate of manifests injects its own faults, and judges their harm against the baseline. */
 export function objectionsIn({
   summary,
-  proposal,
+  injectsFaults,
 }: CheckReport): (GateCheck & { objection: Objection })[] {
-  return (proposal ? [] : (summary?.points ?? [])).flatMap((point) =>
+  return (injectsFaults ? [] : (summary?.points ?? [])).flatMap((point) =>
     (point.objections ?? []).slice(0, 1).map((objection) => ({
       objection,
       verdict: objection.verdict,

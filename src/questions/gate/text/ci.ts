@@ -3,57 +3,20 @@
  * Metric Format. All are pure functions of the checked thresholds.
  */
 
-import type { Summary } from '../../../analyze/notes/notes.ts';
 import { isUpper } from '../../../analyze/runs/expectation.ts';
 import type { ThresholdResult } from '../../../analyze/verdicts/thresholds.ts';
-import type { Answer } from '../../../output/answer.ts';
-import type { CheckedChange } from '../../../output/compare/checked-change.ts';
-import { type AddedFigures, withAddedFigures } from '../../../output/diagnosis/added-figures.ts';
 import { inWindow } from '../../../output/figures.ts';
 import { markdownText } from '../../../output/render/markdown.ts';
 import { xml } from '../../../output/render/xml.ts';
+import { checkAnswer } from '../answer.ts';
+import type { Checked, CheckReport, GateResult, ReportedOmission } from '../result.ts';
+import { decidingChecks } from '../result.ts';
 import { type Case, casesOf } from './cases.ts';
 import { placeText } from './file-states.ts';
-import { gateAnswer } from './gate-answer.ts';
-import { proposalAnswer } from './proposal-answer.ts';
-import type { ProposalReport } from './proposal-report.ts';
-
-export interface Checked {
-  /** Axes of the point; '' for a single scenario. */
-  readonly axes: string;
-  readonly threshold: ThresholdResult;
-}
-
-export interface CheckReport {
-  readonly name: string;
-  readonly thresholds: readonly Checked[];
-  /** The thresholds that no load concerns. They are listed, and decide nothing. */
-  readonly untested?: readonly Checked[];
-  readonly changes: readonly CheckedChange[];
-  /** The durations of the steps. They have no limit, and go only into benchmark files. */
-  readonly durations?: readonly Checked[];
-  /** What is missing from the results or the baseline. Each entry is a case that cannot pass. */
-  readonly incomplete?: readonly string[];
-  /** Why the results were not compared with the baseline that was asked for. */
-  readonly uncompared?: string;
-  /** What the comparison had to leave out, one sentence each. */
-  readonly skipped?: readonly string[];
-  /** The summary of the results, for their diagnosis and notes. */
-  readonly summary?: Summary;
-  /** Present if the gate built the scenarios itself, from manifests. */
-  readonly proposal?: ProposalReport;
-  /** The figures of --show, for each side. */
-  readonly added?: readonly AddedFigures[];
-}
-
-export function checkAnswer(report: CheckReport): Answer {
-  const { proposal, added = [] } = report;
-  return withAddedFigures(proposal ? proposalAnswer(report, proposal) : gateAnswer(report), added);
-}
 
 /** What was not judged, as skipped cases. */
-function unjudgedSuite({ proposal }: CheckReport): string[] {
-  const cases = (proposal?.unjudged ?? []).map(
+function unjudgedSuite(unjudged: readonly ReportedOmission[]): string[] {
+  const cases = unjudged.map(
     (one) =>
       `    <testcase classname="not judged" name="${xml(placeText(one) || one.text)}">` +
       `<skipped message="${xml(one.text)}"/></testcase>`,
@@ -65,7 +28,8 @@ function unjudgedSuite({ proposal }: CheckReport): string[] {
 }
 
 /** Renders JUnit XML. A failed check is a failure and an inconclusive one is an error. */
-export function junitXml(report: CheckReport): string {
+export function junitXml(report: GateResult): string {
+  const unjudged = 'clusters' in report ? report.unjudged : [];
   const cases = casesOf(report);
   const failed = (of: readonly Case[]) => of.filter((c) => c.verdict === 'fail').length;
   const undecided = (of: readonly Case[]) =>
@@ -77,7 +41,7 @@ export function junitXml(report: CheckReport): string {
     .map(({ label, text }) => `<property name="${label.toLowerCase()}" value="${xml(text)}"/>`)
     .join('');
   const lines = ['<?xml version="1.0" encoding="UTF-8"?>'];
-  lines.push(`<testsuites name="wavetank" ${counts(cases, report.proposal?.unjudged.length)}>`);
+  lines.push(`<testsuites name="wavetank" ${counts(cases, unjudged.length)}>`);
   for (const suite of new Set(cases.map((c) => c.suite))) {
     const own = cases.filter((c) => c.suite === suite);
     lines.push(`  <testsuite name="${xml(suite)}" ${counts(own)}>`);
@@ -99,15 +63,16 @@ export function junitXml(report: CheckReport): string {
     }
     lines.push('  </testsuite>');
   }
-  lines.push(...unjudgedSuite(report), '</testsuites>');
+  lines.push(...unjudgedSuite(unjudged), '</testsuites>');
   return `${lines.join('\n')}\n`;
 }
 
 /** Renders the report as Markdown for a pull request, or to append to GITHUB_STEP_SUMMARY. */
-export function checkMarkdown(report: CheckReport): string {
+export function checkMarkdown(report: GateResult): string {
   const answer = checkAnswer(report);
   // A reviewer reads about the change. The list of all checks would bury it.
-  const details = report.proposal ? () => ({ title: 'wavetank', sections: [] }) : answer.details;
+  const details =
+    'clusters' in report ? () => ({ title: 'wavetank', sections: [] }) : answer.details;
   return `${markdownText({ ...answer, details }, 3)}\n`;
 }
 
@@ -129,7 +94,8 @@ function wantsSmall({ threshold }: Checked): boolean {
  * Input of github-action-benchmark (tool `customSmallerIsBetter` or `customBiggerIsBetter`): an
  * array of { name, unit, value, range, extra }.
  */
-export function githubBenchmark(report: CheckReport, smallerIsBetter: boolean): string {
+export function githubBenchmark(result: GateResult, smallerIsBetter: boolean): string {
+  const report = decidingChecks(result);
   const seen = new Set<string>();
   const entries = benchmarked(report).flatMap((checked) => {
     const { value, low, high, unit, expect, verdict } = checked.threshold;
@@ -158,9 +124,9 @@ function measureOf({ unit, statistic }: ThresholdResult): string {
 }
 
 /** Bencher Metric Format, latency in ns: { name: { measure: { value, bounds } } }. */
-export function bencherJson(report: CheckReport): string {
+export function bencherJson(report: GateResult): string {
   const result: Record<string, Record<string, object>> = {};
-  for (const checked of benchmarked(report)) {
+  for (const checked of benchmarked(decidingChecks(report))) {
     const { value, low, high, unit } = checked.threshold;
     if (value === null) continue;
     const scale = unit === 's' ? 1e9 : 1;

@@ -12,7 +12,7 @@ import {
   section,
 } from '../../../output/answer.ts';
 import { counted } from '../../../output/format.ts';
-import type { FileAccount, Located, ProposalReport } from './proposal-report.ts';
+import type { ChangeResult, FileAccount, Located } from '../result.ts';
 
 const STATES = {
   judged: 'judged',
@@ -31,7 +31,7 @@ export function listPart(label: Label, texts: readonly string[], tone?: 'warn'):
   return fitted((items) => [paragraphs(label, firstOf(texts, Math.min(items, ROWS_MAX)), tone)]);
 }
 
-export function fileParts({ files }: ProposalReport): Fitted[] {
+export function fileParts({ files }: ChangeResult): Fitted[] {
   const part = (label: Label, lead: string, names: readonly string[] = []): Fitted =>
     fitted((items) => [
       paragraphs(label, ledBy(lead, [firstOf(names, Math.min(items, ROWS_MAX)).join(', ')])),
@@ -50,12 +50,12 @@ function statesOf(files: FileAccount | undefined): [state: string, names: readon
 }
 
 /** '' if no file needs a line. */
-export function filesText({ files }: ProposalReport): string {
+export function filesText({ files }: ChangeResult): string {
   const counts = statesOf(files).map(([state, names]) => `${names.length} ${state}`);
   return counts.length > 0 ? `Changed files: ${counts.join(', ')}.` : '';
 }
 
-export function filesSection({ files }: ProposalReport): Section {
+export function filesSection({ files }: ChangeResult): Section {
   return section(
     'Changed files',
     lines(...statesOf(files).flatMap(([state, names]) => names.map((name) => `${name}: ${state}`))),
@@ -63,7 +63,7 @@ export function filesSection({ files }: ProposalReport): Section {
 }
 
 /** Why nothing was simulated; '' if nothing has changed. */
-export function idleText({ files, unjudged }: ProposalReport): string {
+export function idleText({ files, unjudged }: ChangeResult): string {
   const { withoutEffect = [], leftOut = [], docsAndCode = 0 } = files ?? {};
   if (unjudged.length > 0)
     return `wavetank cannot tell what the changes to ${counted(files?.unjudged.length || 1, 'file')} do`;

@@ -46,8 +46,8 @@ function trafficLines(traffic: MeasuredTraffic, isPerNode = false): string[] {
 }
 
 /** `cluster` is '' if there is only one. */
-export function costParts(cost: ChangeCost | undefined, cluster: string): Part[] {
-  if (cost === undefined) return [];
+export function costParts(cost: ChangeCost | null, cluster: string): Part[] {
+  if (cost === null) return [];
   const storage = figuresText([
     [cost.storedBytes, formatBytes, `in etcd on ${counted(cost.nodes, 'node')}`],
     [cost.storedBytesPerDay, formatBytes, 'per day that nothing deletes'],

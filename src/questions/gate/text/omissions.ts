@@ -5,8 +5,8 @@ import { objectText } from '../../../import/text/object-names.ts';
 import { firstOf } from '../../../output/answer.ts';
 import { printable } from '../../../scenario/syntax/saved-text.ts';
 import type { ChangeOmission } from '../proposal/omission.ts';
+import type { ChangeResult, ReportedOmission } from '../result.ts';
 import { placeText } from './file-states.ts';
-import type { ProposalReport, ReportedOmission } from './proposal-report.ts';
 
 const NAMES_MAX = 3;
 const FIELDS_MAX = 6;
@@ -41,7 +41,7 @@ function entryOf(own: readonly ChangeOmission[]): ReportedOmission {
 /** The fields of one object share an entry if they have the same reason. */
 export function reportedOmissions(
   all: readonly ChangeOmission[],
-): Pick<ProposalReport, 'unjudged' | 'unread'> {
+): Pick<ChangeResult, 'unjudged' | 'unread'> {
   const entries = (some: readonly ChangeOmission[]): ReportedOmission[] =>
     groupsBy(some, ({ file, object, edit, text }) =>
       JSON.stringify([file, object, edit, text]),
@@ -53,17 +53,6 @@ export function reportedOmissions(
       ...all.filter(({ isBlocking, fails }) => isBlocking && !fails),
     ]),
   };
-}
-
-/** What a real cluster refuses, or is harmed by without any run. */
-export function refusalsIn(proposal: ProposalReport | undefined): ReportedOmission[] {
-  return (proposal?.unread ?? []).filter(({ verdict }) => verdict === 'fail');
-}
-
-/** Why an object that acts on the control plane keeps the change from passing; '' if none does. */
-export function unjudgedControlPlane(proposal: ProposalReport | undefined): string {
-  const first = proposal?.unjudged.find(({ verdict }) => verdict === 'inconclusive');
-  return first ? `${placeText(first)} acts on the control plane, and was not judged in full` : '';
 }
 
 /** The objects of one file share a line if they have the same text, and so do such files. */

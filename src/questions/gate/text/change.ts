@@ -6,7 +6,6 @@ import type { Verdict } from '../../../analyze/verdicts/thresholds.ts';
 import { listed } from '../../../import/text/listed.ts';
 import {
   type Answer,
-  type AnswerNote,
   abridged,
   type Block,
   type Details,
@@ -32,11 +31,17 @@ import {
 } from '../../../output/diagnosis/condition-text.ts';
 import { counted, formatCount } from '../../../output/format.ts';
 import { printable } from '../../../scenario/syntax/saved-text.ts';
+import type { ChangeResult, ClusterResult, Doubt, JudgedChange, Located } from '../result.ts';
+import {
+  accused,
+  failedChecks,
+  isUndecided,
+  uncomparedIn,
+  unjudgedControlPlane,
+} from '../verdict.ts';
 import { causeOf, type GateCheck, gateChecks } from './checks.ts';
-import type { CheckReport } from './ci.ts';
 import { CIRCUMSTANCES } from './circumstances.ts';
 import { costParts } from './cost.ts';
-import { tickOf } from './evidence.ts';
 import {
   fileParts,
   filesSection,
@@ -46,9 +51,8 @@ import {
   placeText,
   ROWS_MAX,
 } from './file-states.ts';
-import { gateDetails } from './gate-answer.ts';
-import { joinedOmissions, omissionLines, unjudgedControlPlane } from './omissions.ts';
-import type { Doubt, JudgedChange, Located, ProposalReport } from './proposal-report.ts';
+import { joinedOmissions, omissionLines } from './omissions.ts';
+import { gateDetails } from './written.ts';
 
 const CHECKS_MAX = 5;
 const SCREEN_CHANGES = 12;
@@ -85,64 +89,51 @@ function harmClause({ clause, axes }: GateCheck): string {
   return leader === undefined ? clause : `if ${leader} leads, ${clause}`;
 }
 
-function nodesText({ nodes, hasAssumedNodes }: ProposalReport): string {
+function nodesText({ nodes, hasAssumedNodes }: ClusterResult): string {
   return `${formatCount(nodes)} ${hasAssumedNodes ? 'assumed ' : ''}node${nodes === 1 ? '' : 's'}`;
 }
 
-/** The changes that did the harm, or else those that may have. */
-export function accused({ changes }: ProposalReport): JudgedChange[] {
-  const guilty = changes.filter(({ role }) => role === 'guilty');
-  return guilty.length > 0 ? guilty : changes.filter(({ role }) => role === 'suspect');
-}
-
-function clustersText(all: readonly ProposalReport[]): string {
+function clustersText(all: readonly ClusterResult[]): string {
   return firstOf(
-    all.flatMap(({ clusters = [] }) => clusters),
+    all.flatMap(({ names }) => names),
     NAMES_MAX + 1,
   ).join(', ');
 }
 
-/** The report of each cluster, the worst first. */
-export function clusterReports(report: CheckReport): [CheckReport, ProposalReport][] {
-  const { proposal } = report;
-  const others = (proposal?.others ?? []).flatMap((one): [CheckReport, ProposalReport][] =>
-    one.proposal ? [[one, { ...one.proposal, unread: [], unjudged: [] }]] : [],
-  );
-  return proposal ? [[report, proposal], ...others] : [];
-}
-
-function passedVerdict(proposal: ProposalReport): Span {
-  const all = [proposal, ...(proposal.others ?? []).flatMap((one) => one.proposal ?? [])];
-  const count = all.flatMap(({ changes }) => changes).filter((one) => tickOf(one, proposal)).length;
-  const open = joinedOmissions(proposal.unjudged).length;
-  if (count === 0 && all.some(({ changes }) => changes.some(({ evidence }) => evidence))) {
+function passedVerdict(result: ChangeResult): Span {
+  const { clusters, unjudged } = result;
+  const changes = clusters.flatMap((one) => one.changes);
+  const count = changes.filter(({ hasTick }) => hasTick).length;
+  const open = joinedOmissions(unjudged).length;
+  if (count === 0 && changes.some(({ evidence }) => evidence)) {
     return span(
       `Partly judged: the runs showed no harm, but no change was tried in full. Not judged: ${open}, listed below.`,
       'warn',
     );
   }
   if (count === 0) {
-    const why = idleText(proposal);
+    const why = idleText(result);
     if (why === '') return span('Pass: nothing that wavetank models has changed.', 'good');
     return span(`Nothing was judged: ${why}.`, open > 0 ? 'warn' : 'strong');
   }
-  const names = clustersText(all);
-  const nodes = all.every((one) => nodesText(one) === nodesText(proposal))
-    ? ` on ${nodesText(proposal)}`
-    : '';
-  const text = `${counted(count, 'change')} did no harm${names && ` in ${names}`}${nodes}.`;
+  const names = clustersText(clusters);
+  const [size, ...otherSizes] = new Set(clusters.map(nodesText));
+  const text = `${counted(count, 'change')} did no harm${names && ` in ${names}`}${otherSizes.length === 0 ? ` on ${size}` : ''}.`;
   return open > 0
     ? span(`Partly judged: ${text} Not judged: ${open}, listed below.`, 'warn')
     : span(`Pass: ${text}`, 'good');
 }
 
-export function verdictOf(report: CheckReport, proposal: ProposalReport): Span {
-  const bad = gateChecks(report).filter(({ row }) => !isGood(row));
-  const names = clustersText([proposal]);
+/** The first cluster's verdict is that of the whole change. */
+export function clusterVerdict(cluster: ClusterResult, whole: ChangeResult): Span {
+  const own = { ...whole, clusters: [cluster], unread: [], unjudged: [], isRefused: undefined };
+  const result = cluster === whole.clusters[0] ? whole : own;
+  const bad = failedChecks(cluster);
+  const names = clustersText([cluster]);
   const where = names && `in ${names}, `;
-  const { doubt, unread } = proposal;
+  const [{ doubt }, { unread }] = [cluster, result];
   const [first] = bad;
-  const who = namesText(accused(proposal));
+  const who = namesText(accused(cluster));
   if (first?.verdict === 'fail')
     return span(`Fail (exit 99): ${where}${who}: ${harmClause(first)}.`, 'bad');
   const open = (text: string, start = where): Span =>
@@ -151,15 +142,15 @@ export function verdictOf(report: CheckReport, proposal: ProposalReport): Span {
     const text = [unread[0].file, unread[0].text].filter(Boolean).join(': ');
     return unread[0].verdict === 'fail' ? span(`Fail (exit 99): ${text}.`, 'bad') : open(text, '');
   }
-  if (report.uncompared) return open(report.uncompared, '');
-  const unjudged = unjudgedControlPlane(proposal);
+  if (result.isRefused) return open(uncomparedIn(result), '');
+  const unjudged = unjudgedControlPlane(result);
   if (first === undefined && unjudged) return open(unjudged, '');
-  if (first === undefined) return passedVerdict(proposal);
+  if (first === undefined) return passedVerdict(result);
   if (doubt?.kind === 'bound') {
     const [{ reads }] = doubt.clients;
     // What the client costs says more than which calls of the standard load were late.
     const { clause } = bad.find(({ change }) => change?.facts?.kind === 'cpu') ?? first;
-    const harm = `on ${nodesText(proposal)}, ${clause}`;
+    const harm = `on ${nodesText(cluster)}, ${clause}`;
     return open(`${namesText(doubt.clients)} may list and watch ${reads}. If it does, ${harm}`);
   }
   if (doubt !== undefined) return open([who, harmClause(first)].filter(Boolean).join(': '));
@@ -180,7 +171,7 @@ function doubtParts(doubt: Doubt): Part[] {
 }
 
 /** One example is enough, because the declarations of all kinds have the same form. */
-function declarationSections({ unjudged }: ProposalReport): Section[] {
+function declarationSections({ unjudged }: ChangeResult): Section[] {
   const { object, declaration } = unjudged.find((one) => one.declaration) ?? {};
   if (declaration === undefined) return [];
   const text = `To simulate ${object}, put your own values into this file, and pass it with --over:`;
@@ -189,9 +180,9 @@ function declarationSections({ unjudged }: ProposalReport): Section[] {
   ];
 }
 
-function triedText(proposal: ProposalReport): string {
-  const { changes, reruns } = proposal;
-  const count = accused(proposal).length;
+function triedText(cluster: ClusterResult): string {
+  const { changes, reruns } = cluster;
+  const count = accused(cluster).length;
   if (reruns === 0) return '';
   if (!changes.some(({ role }) => role === 'guilty')) {
     return `${counted(reruns, 'rerun')} could not tell ${count} of the changes apart.`;
@@ -208,14 +199,10 @@ function withoutOwnFault(check: GateCheck): GateCheck {
   return { ...check, point: { ...point, diagnosis: { ...point.diagnosis, causes } } };
 }
 
-function diagnosisOf(
-  report: CheckReport,
-  proposal: ProposalReport,
-  bad: readonly GateCheck[],
-): Part[] {
+function diagnosisOf(cluster: ClusterResult, bad: readonly GateCheck[]): Part[] {
   const [first] = bad;
   if (first === undefined) return [];
-  const { doubt, rejected } = proposal;
+  const { doubt, rejected } = cluster;
   if (first.verdict !== 'fail') {
     return doubt
       ? doubtParts(doubt)
@@ -225,10 +212,10 @@ function diagnosisOf(
           ]),
         ];
   }
-  const files = [...new Set(accused(proposal).flatMap(({ causes = [] }) => causes))];
+  const files = [...new Set(accused(cluster).flatMap(({ causes = [] }) => causes))];
   const isOneKind = bad.every(({ change }) => change?.facts?.kind === first.change?.facts?.kind);
   const clients = firstOf(rejected, 2 * NAMES_MAX).join(', ');
-  const { cause, suspect = '', remedy } = causeOf(withoutOwnFault(first), report);
+  const { cause, suspect = '', remedy } = causeOf(withoutOwnFault(first), cluster.compared);
   const full = bad.find(
     ({ change, verdict }) =>
       verdict === 'fail' && change?.facts?.kind === 'headroom' && 'quota' in change.facts,
@@ -242,12 +229,12 @@ function diagnosisOf(
     paragraphs('Cause', [room, cause]),
     paragraphs('Suspect', [suspect]),
     paragraphs('Effect', [clients && `These clients now get 429: ${clients}.`]),
-    paragraphs('Tried', [triedText(proposal)]),
+    paragraphs('Tried', [triedText(cluster)]),
     paragraphs('', [isOneKind ? acceptText(first, remedy) : ''], 'dim'),
   ];
 }
 
-function failedChecks(bad: readonly GateCheck[]): Fitted {
+function checksPart(bad: readonly GateCheck[]): Fitted {
   const rows = bad.map(({ row, axes }) => ({
     ...row,
     name: axes in CIRCUMSTANCES ? `${row.name}, ${CIRCUMSTANCES[axes]}` : row.name,
@@ -267,11 +254,6 @@ function changeSentences(change: JudgedChange, cluster: string): string {
   return `${object || file}: ${what.join('; ') || action}${place && ` (${place})`}. Exercised by ${exercised}.`;
 }
 
-/** Without a verdict on the whole, no change of it gets a tick. */
-export function isUndecided(report: CheckReport, proposal: ProposalReport): boolean {
-  return gateChecks(report).some(({ row }) => !isGood(row)) && accused(proposal).length === 0;
-}
-
 interface ChangeRow {
   readonly state: Verdict | null;
   readonly text: string;
@@ -279,22 +261,24 @@ interface ChangeRow {
 }
 
 /** Those that did harm come first. */
-function changeRows(report: CheckReport, whole: ProposalReport): ChangeRow[] {
-  const all = clusterReports(report);
-  const rows = all.flatMap(([own, proposal]) => {
-    const { verdict = 'pass' } = gateChecks(own).find(({ row }) => !isGood(row)) ?? {};
-    const isOpen = isUndecided(own, proposal);
-    const cluster = all.length > 1 ? clustersText([proposal]) : '';
-    return proposal.changes.flatMap((change): ChangeRow[] => {
-      const { role, object, file, action, effects } = change;
+function changeRows({ clusters }: ChangeResult): ChangeRow[] {
+  const rows = clusters.flatMap((own) => {
+    const [{ verdict = 'pass' } = {}] = failedChecks(own);
+    const isOpen = isUndecided(own);
+    const cluster = clusters.length > 1 ? clustersText([own]) : '';
+    return own.changes.flatMap((change): ChangeRow[] => {
+      const { role, object, file, action, effects, evidence, hasTick } = change;
       const text = changeSentences(change, cluster);
       const short = `${object || file}${cluster && ` in ${cluster}`}: ${firstOf(effects, 1)[0] ?? action}`;
       if (role === 'guilty' && verdict === 'fail') return [{ state: 'fail', text, short }];
       if (role !== 'harmless' || isOpen) return [{ state: 'inconclusive', text, short }];
-      const tick = tickOf(change, whole);
-      if (tick) return [{ state: 'pass', text: `${text} ${tick.text}.`, short }];
-      // It is listed as not judged. If a part of it was tried, this line shows that part.
-      return change.evidence ? [{ state: null, text, short }] : [];
+      if (evidence === undefined) return [];
+      // Without a tick it is listed as not judged, and this line shows the part that was tried.
+      return [
+        hasTick
+          ? { state: 'pass', text: `${text} ${evidence.text}.`, short }
+          : { state: null, text, short },
+      ];
     });
   });
   return rows.toSorted((a, b) => Number(b.state === 'fail') - Number(a.state === 'fail'));
@@ -326,61 +310,48 @@ function acceptText({ change }: GateCheck, remedy: string): string {
     : '';
 }
 
-function notesOf({ cautions }: ProposalReport): AnswerNote[] {
-  return cautions.map((text) => ({ label: 'Caution', text, isProminent: true }));
-}
-
-export function proposalAnswer(report: CheckReport, proposal: ProposalReport): Answer {
-  const checks = gateChecks(report);
-  const [first] = checks;
+export function changeAnswer(result: ChangeResult): Answer {
+  const { clusters, unread, unjudged, assumptions, cautions } = result;
+  const [lead, ...rest] = clusters;
+  const checks = gateChecks(lead.compared);
   const bad = checks.filter(({ row }) => !isGood(row));
-  const omissions = [
-    ...proposal.unread.slice(first?.verdict === 'fail' ? 0 : 1),
-    ...proposal.unjudged,
-  ];
-  const others = clusterReports(report)
-    .slice(1)
-    .map(([own, cluster]) => {
-      const { text, tone } = verdictOf(own, cluster);
-      return tone === 'good'
-        ? `No harm was found in ${clustersText([cluster]) || 'the rest'} on ${nodesText(cluster)}.`
-        : text;
-    });
-  const passed = `${checks.length - bad.length} of ${counted(checks.length, 'check')} passed`;
-  const runs = counted(proposal.seeds, 'paired run');
-  const isSimulated = proposal.seeds > 0;
-  const conditions = clusterReports(report).flatMap(([own]) =>
-    conditionsAt(own.summary?.points ?? []),
+  const omissions = [...unread.slice(checks[0]?.verdict === 'fail' ? 0 : 1), ...unjudged];
+  const others = rest.map((cluster) =>
+    failedChecks(cluster).length === 0
+      ? `No harm was found in ${clustersText([cluster]) || 'the rest'} on ${nodesText(cluster)}.`
+      : clusterVerdict(cluster, result).text,
   );
-  const declarations = declarationSections(proposal);
-  const changes = changeRows(report, proposal);
+  const passed = `${checks.length - bad.length} of ${counted(checks.length, 'check')} passed`;
+  const runs = counted(lead.seeds, 'paired run');
+  const isSimulated = lead.seeds > 0;
+  const conditions = clusters.flatMap(({ compared }) =>
+    conditionsAt(compared.summary?.points ?? []),
+  );
+  const declarations = declarationSections(result);
+  const changes = changeRows(result);
   const details = (): Details => {
-    const own = isSimulated ? gateDetails(report) : { title: '', sections: [] };
-    return { ...own, sections: [...declarations, filesSection(proposal), ...own.sections] };
+    const own = isSimulated ? gateDetails(result) : { title: '', sections: [] };
+    return { ...own, sections: [...declarations, filesSection(result), ...own.sections] };
   };
   return {
-    verdict: withConditionText(verdictOf(report, proposal), conditions, bad.length > 0),
+    verdict: withConditionText(clusterVerdict(lead, result), conditions, bad.length > 0),
     diagnosis: [
-      ...diagnosisOf(report, proposal, bad),
-      paragraphs('Try', [
-        bad.length === 0 && unjudgedControlPlane(proposal) ? ACCEPT_UNJUDGED : '',
-      ]),
+      ...diagnosisOf(lead, bad),
+      paragraphs('Try', [bad.length === 0 && unjudgedControlPlane(result) ? ACCEPT_UNJUDGED : '']),
       ...conditionParagraphs(conditions),
     ],
     blocks: [
-      failedChecks(bad),
+      checksPart(bad),
       changesPart(changes),
-      ...clusterReports(report).flatMap(([, cluster]) =>
-        costParts(cluster.cost, others.length > 0 ? clustersText([cluster]) : ''),
-      ),
+      ...clusters.flatMap((one) => costParts(one.cost, rest.length > 0 ? clustersText([one]) : '')),
       listPart('Effect', ledBy('in other clusters:', bad.length > 0 ? others : [])),
       listPart('Caution', ledBy('not judged:', omissionLines(omissions)), 'warn'),
-      ...fileParts(proposal),
-      listPart('Assumed', proposal.assumptions),
+      ...fileParts(result),
+      listPart('Assumed', assumptions),
     ],
-    notes: notesOf(proposal),
+    notes: cautions.map((text) => ({ label: 'Caution', text, isProminent: true })),
     footer:
-      `${filesText(proposal)} ${isSimulated ? `${passed} on ${nodesText(proposal)}, in ${runs}.` : 'Nothing was simulated.'}`.trim(),
+      `${filesText(result)} ${isSimulated ? `${passed} on ${nodesText(lead)}, in ${runs}.` : 'Nothing was simulated.'}`.trim(),
     more:
       declarations.length > 0 ? 'How to declare it' : isSimulated ? 'Every check' : 'Every file',
     moreLines: Math.max(0, Math.min(SCREEN_CHANGES, changes.length) - 1),

@@ -1,7 +1,7 @@
 /** The reports for CI systems that the flags ask for. */
 
 import type { ReportFile } from '../../../store/gate-files.ts';
-import type { CheckReport } from './ci.ts';
+import type { GateResult } from '../result.ts';
 import { bencherJson, checkMarkdown, githubBenchmark, junitXml } from './ci.ts';
 
 export interface ReportFlags {
@@ -16,7 +16,7 @@ export interface ReportFlags {
 }
 
 export interface Report extends ReportFile {
-  text(of: CheckReport): string;
+  text(of: GateResult): string;
 }
 
 export function reportFiles({ junit, benchmark, bencher, markdown }: ReportFlags): Report[] {

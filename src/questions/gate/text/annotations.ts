@@ -1,7 +1,8 @@
 /** Renders the workflow commands with which GitHub Actions marks lines of a pull request. */
-import type { CheckReport } from './ci.ts';
-import { accused, clusterReports, verdictOf } from './proposal-answer.ts';
-import type { Located } from './proposal-report.ts';
+
+import type { ChangeResult, Located } from '../result.ts';
+import { accused } from '../verdict.ts';
+import { clusterVerdict } from './change.ts';
 
 /** GitHub shows this many annotations of each level for one step. */
 const PER_LEVEL_MAX = 10;
@@ -17,14 +18,11 @@ function command(level: string, { file, line, object }: Located, message: string
   return `::${level} ${properties.join(',')}::${encoded(message, /[%\r\n]/g)}\n`;
 }
 
-/** '' for a report that is not about manifests. */
-export function githubAnnotations(report: CheckReport): string {
-  const { proposal } = report;
-  if (proposal === undefined) return '';
-  const { unread, unjudged } = proposal;
-  const harms = clusterReports(report).flatMap(([own, cluster]) => {
+export function githubAnnotations(result: ChangeResult): string {
+  const { clusters, unread, unjudged } = result;
+  const harms = clusters.flatMap((cluster) => {
     const { doubt } = cluster;
-    const verdict = verdictOf(own, cluster);
+    const verdict = clusterVerdict(cluster, result);
     const blamed = doubt?.kind === 'bound' ? doubt.clients : accused(cluster);
     const example = doubt?.kind === 'bound' ? `\nDeclare it: ${doubt.clients[0].declaration}` : '';
     const level = verdict.tone === 'bad' ? 'error' : 'warning';

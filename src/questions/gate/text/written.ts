@@ -1,4 +1,4 @@
-/** The answer of `gate`: the verdict, its cause, and the checks with the failures first. */
+/** The answer of `gate` for stored results and for scenarios with their own load. */
 
 import {
   type Answer,
@@ -28,10 +28,10 @@ import { answerNotes, unusedClause } from '../../../output/diagnosis/note-text.t
 import { caseParagraph } from '../../../output/diagnosis/objection-text.ts';
 import { withRangeRisk } from '../../../output/diagnosis/real-range-text.ts';
 import { counted } from '../../../output/format.ts';
+import type { CheckReport, GateResult } from '../result.ts';
+import { obstacleOf } from '../verdict.ts';
 import { casesOf } from './cases.ts';
 import { causeOf, type GateCheck, gateChecks, triedOf, WEIGHTS } from './checks.ts';
-import type { CheckReport } from './ci.ts';
-import { unjudgedControlPlane } from './omissions.ts';
 
 const PASSES_MAX = 6;
 const MORE_RUNS = 'Raise `replications`, and repeat `wavetank run`, also for the baseline.';
@@ -98,12 +98,6 @@ function explanationOf(
   ];
 }
 
-/** Why the gate cannot pass whatever its checks find; '' if it can. */
-export function obstacleOf({ incomplete = [], uncompared = '', proposal }: CheckReport): string {
-  if (incomplete.length > 0) return 'the results are incomplete';
-  return uncompared || unjudgedControlPlane(proposal);
-}
-
 function checksTable(checks: readonly GateCheck[], bad: number): Fitted {
   const all = checks.map(({ row, axes }) => ({
     ...row,
@@ -120,7 +114,7 @@ function checksTable(checks: readonly GateCheck[], bad: number): Fitted {
   });
 }
 
-export function gateDetails(report: CheckReport): Details {
+export function gateDetails(report: GateResult): Details {
   const cases = casesOf(report);
   const bad = cases.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'untested').length;
   const head = bad === 0 ? 'all thresholds pass' : `${bad} of ${cases.length} do not pass`;
@@ -132,7 +126,8 @@ export function gateDetails(report: CheckReport): Details {
   return { title: `wavetank: ${report.name}: ${head}`, sections: [section('Checks', checks)] };
 }
 
-export function gateAnswer(report: CheckReport, obstacle = obstacleOf(report)): Answer {
+export function writtenAnswer(report: CheckReport): Answer {
+  const obstacle = obstacleOf(report);
   const { name, summary, skipped = [], uncompared = '', incomplete = [] } = report;
   const checks = gateChecks(report);
   const bad = checks.filter(({ row }) => !isGood(row)).length;

@@ -1,7 +1,7 @@
 /** What a tick stands on: a count of what the changed object did in the runs. */
 
 import { counted } from '../../../output/format.ts';
-import type { JudgedChange, Located, ProposalReport } from './proposal-report.ts';
+import type { Located } from '../result.ts';
 
 /** `requests` is for the settings of the API server, and for a whole scenario. */
 export type EvidenceUnit =
@@ -51,11 +51,4 @@ export class TickEvidence {
 /** Whether an omission is about this object. */
 export function isNamedBy(omissions: readonly Located[], { file, object }: Located): boolean {
   return omissions.some((one) => one.object === object && one.file === file);
-}
-
-/** The evidence of a change that gets a tick. `whole` has the omissions of all clusters. */
-export function tickOf(change: JudgedChange, whole: ProposalReport): TickEvidence | undefined {
-  return isNamedBy(whole.unjudged, change) || isNamedBy(whole.unread, change)
-    ? undefined
-    : change.evidence;
 }
