@@ -1,10 +1,11 @@
 /** The laws on how an answer is given: formats agree, and a suggested command does what it says. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { compareScenarios, reviewScenario } from '../../src/index.ts';
 import type { Label } from '../../src/output/answer.ts';
 import type { ComparisonFindings } from '../../src/questions/cases/compare/result.ts';
-import type { ReviewFindings } from '../../src/questions/review/answer.ts';
+import type { ReviewResult } from '../../src/questions/review/result.ts';
 import { type Asked, hasText, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';
 import type { Runs } from './runs.ts';
@@ -43,9 +44,9 @@ async function libraryCases(user: User, study: Runs): Promise<LawCase[]> {
   ];
   // The library has only the whole review, which takes a minute for Kubernetes.
   if (user.question.scenario.kubernetes !== undefined) return cases;
-  const downtimes = ({ faults }: { faults: readonly { lostSeconds: number }[] }): unknown =>
-    faults.map(({ lostSeconds }) => lostSeconds);
-  const whole = jsonOf<ReviewFindings>(await user.review('--scope', 'all'));
+  const downtimes = (review: ReviewResult): unknown =>
+    review.hasOnlyDrills || review.faults.map(({ lostSeconds }) => lostSeconds);
+  const whole = jsonOf<ReviewResult>(await user.review('--scope', 'all'));
   const reviewed = await reviewScenario(text, { study });
   return [...cases, sameInLibrary('reviewScenario', downtimes(reviewed), downtimes(whole))];
 }

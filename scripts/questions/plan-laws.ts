@@ -5,7 +5,7 @@ import type { FoundCapacity } from '../../src/questions/plan/capacity/result.ts'
 import { runsOf } from '../../src/questions/plan/capacity/result.ts';
 import type { SizeResult } from '../../src/questions/plan/size/result.ts';
 import { rowsOf } from '../../src/questions/plan/size/table.ts';
-import type { ReviewFindings } from '../../src/questions/review/answer.ts';
+import type { ReviewResult } from '../../src/questions/review/result.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { type Asked, hasText, jsonOf } from './commands.ts';
 import { withValue } from './fields.ts';
@@ -18,7 +18,7 @@ import { worstCases } from './verdict-laws.ts';
 
 /** A plan must name each drill that `review` finds fatal on the planned cluster. */
 function drillCases(plan: Asked, review: Asked): LawCase[] {
-  const { drills = [] } = jsonOf<ReviewFindings>(review);
+  const { drills = [] } = jsonOf<ReviewResult>(review);
   const fatal = drills.filter(
     ({ drill, failover }) => drill.stops || (failover && failover.outcome !== 'recovered'),
   );

@@ -26,7 +26,8 @@ import type { CapacityResult } from './plan/capacity/result.ts';
 import type { PlannerOptions } from './plan/confirm.ts';
 import { findSize } from './plan/size/ask.ts';
 import type { SizeResult } from './plan/size/result.ts';
-import { type Reviewed, review } from './review/ask.ts';
+import { review } from './review/ask.ts';
+import type { ReviewResult } from './review/result.ts';
 
 /** The options of every question. */
 export interface StudyOptions {
@@ -152,7 +153,7 @@ export async function compareScenarios(
 export async function reviewScenario(
   text: string,
   options: Omit<StudyOptions, 'seeds'> & { readonly recoveryTimeNs?: number } = {},
-): Promise<Reviewed> {
+): Promise<ReviewResult> {
   const { study = localStudy(), recoveryTimeNs = STUDY_DEFAULTS.recoveryTimeNs } = options;
   return review(caseOf(text, options), { recoveryTimeNs }, study);
 }

@@ -6,8 +6,8 @@ import { uncheckedFacts } from '../../src/analyze/drills/real-runs.ts';
 import { runDrill } from '../../src/assess/faults/drill.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { readScenario } from '../../src/questions/library.ts';
-import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import { reviewDrills } from '../../src/questions/review/drills.ts';
+import type { ReviewResult } from '../../src/questions/review/result.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';
@@ -36,7 +36,7 @@ test.after(remove);
 
 async function review(...more: string[]) {
   const result = await call(['review', file, '--scope', 'drills', '--out', out, ...more]);
-  const { verdict, drills } = jsonOf<ReviewFindings>(result);
+  const { verdict, drills } = jsonOf<ReviewResult>(result);
   assert.equal(result.code, { pass: 0, inconclusive: 98, fail: 99 }[verdict], result.err);
   return { result, drills: drills! };
 }

@@ -1,10 +1,10 @@
 /** Tests that the etcd what-if commands report bad and inconclusive cases. */
+
 import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { REQUEST_METRIC } from '../../src/analyze/runs/outcome.ts';
-import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import { assertShape, between, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText, notesText } from './answer-text.ts';
@@ -13,7 +13,7 @@ import {
   adviceOf,
   assertRefused,
   comparisonOf,
-  jsonOf,
+  fullReviewOf,
   notesOf,
   stageShares,
 } from './typed-answers.ts';
@@ -114,7 +114,7 @@ test('run and compare explain why a clock offset changes nothing', async () => {
 
 test('review counts a leader crash as one election', async () => {
   const printed = await wavetank('review', file, '-s', 'workload.writers.target=all');
-  const { faults } = jsonOf<ReviewFindings>(printed);
+  const { faults } = fullReviewOf(printed);
   const { cost } = faults.find(({ fault }) => fault.name === 'etcd leader crashes')!;
   const seconds = cost.duringSeconds + cost.afterSeconds;
   assert.ok(cost.lostAtEnd === 0 && seconds > 0.1 && seconds < 3, `${seconds} s`);

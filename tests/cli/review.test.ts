@@ -2,12 +2,11 @@ import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';
 import { GOOD } from './scenarios.ts';
 import { call, replyOf, temporaryFolder } from './support.ts';
-import { jsonOf, toneOf } from './typed-answers.ts';
+import { fullReviewOf, toneOf } from './typed-answers.ts';
 
 const test = suite('cli: review');
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
@@ -24,15 +23,15 @@ function review(...more: string[]) {
 test('one etcd member is a single point of failure, and three survive a leader crash', async () => {
   const three = await review('-o', 'json');
   assert.equal(three.code, 0, three.err);
-  const { kind, faults, fewer } = JSON.parse(three.out) as ReviewFindings & { kind: string };
+  const { kind, faults, fewer } = fullReviewOf(three);
   assert.equal(kind, 'wavetank/review/v1');
   const killed = faults.find(({ fault }) => fault.fault === 'kill: etcd/leader');
   assert.equal(killed?.cost.lostAtEnd, 0);
-  assert.match(killed?.repeat, /^npx wavetank run .*kill: etcd\/leader/);
+  assert.match(killed?.repeat ?? '', /^npx wavetank run .*kill: etcd\/leader/);
   assert.ok(fewer?.steps[0].holds);
   const one = await review('-s', 'etcd.members=1', '--recovery-time', '1h');
   assert.equal(toneOf(one), 'bad');
-  const alone = jsonOf<ReviewFindings>(one);
+  const alone = fullReviewOf(one);
   const crash = alone.faults.find(({ fault }) => fault.name === killed?.fault.name);
   assert.deepEqual([alone.mendedSeconds, crash?.cost.lostAtEnd, alone.fewer], [3600, 1, null]);
   assert.equal(alone.store?.quotaBytes, 2 ** 31);

@@ -22,7 +22,7 @@ import type {
 import type { PlanNote } from '../../src/questions/plan/cautions.ts';
 import type { SimulatedSize, SizeResult } from '../../src/questions/plan/size/result.ts';
 import type { ReplayOutcome } from '../../src/questions/replay/result.ts';
-import type { ReviewFindings } from '../../src/questions/review/answer.ts';
+import type { DesignReview, ReviewResult } from '../../src/questions/review/result.ts';
 import type { RunWarning } from '../../src/run/result.ts';
 import { type Printed, replyOf } from './support.ts';
 
@@ -71,7 +71,7 @@ export const diagnosisOf = (printed: Printed): Diagnosis =>
 export const notesOf = (printed: Printed): readonly Note[] =>
   present(summaryOf(printed).notes, printed);
 export const sizeOf = (printed: Printed): SizeResult => jsonOf(printed);
-export const reviewOf = (printed: Printed): ReviewFindings => jsonOf(printed);
+export const reviewOf = (printed: Printed): ReviewResult => jsonOf(printed);
 export const adviceOf = (printed: Printed): Advice => jsonOf(printed);
 export const capacityOf = (printed: Printed): FoundCapacity =>
   jsonOf<CapacityResult>(printed).answers[0];
@@ -113,3 +113,8 @@ export const toneOf = (printed: Printed): Tone =>
 /** The notes of a plan that are about its scenario. */
 export const prominentTexts = ({ notes }: { notes: readonly PlanNote[] }): string[] =>
   notes.flatMap(({ text, isProminent }) => (isProminent ? text : []));
+
+export function fullReviewOf(printed: Printed): ReviewResult & DesignReview {
+  const found = reviewOf(printed);
+  return present(found.hasOnlyDrills ? undefined : found, printed);
+}

@@ -46,7 +46,9 @@ test('adviseScenario finds a change that helps a slow disk', async () => {
 });
 
 test('reviewScenario ranks faults by the time lost', async () => {
-  const { faults } = await reviewScenario(scenario('1ms'));
+  const review = await reviewScenario(scenario('1ms'));
+  assert.ok(!review.hasOnlyDrills);
+  const { faults } = review;
   assert.ok(faults[0].lostSeconds > faults[faults.length - 1].lostSeconds);
 });
 

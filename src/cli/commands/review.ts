@@ -4,17 +4,12 @@ import { type Command, Option } from 'commander';
 import { ROLL_STRATEGIES, type RollStrategy } from '../../analyze/drills/drills.ts';
 import { exitStatusOf } from '../../analyze/verdicts/thresholds.ts';
 import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
-import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
-import { caseText } from '../../output/drills/case-text.ts';
-import { canaryChart } from '../../output/html/canary-chart.ts';
-import { answerPage } from '../../output/html/document.ts';
-import { measureAdded } from '../../questions/cases/added-figures.ts';
-import { type ReviewFindings, reviewAnswer, reviewJson } from '../../questions/review/answer.ts';
-import { type Reviewed, review } from '../../questions/review/ask.ts';
+import { jsonText } from '../../output/json.ts';
+import { reviewAnswer, reviewPage } from '../../questions/review/answer.ts';
+import { review } from '../../questions/review/ask.ts';
 import { drillVerdict } from '../../questions/review/drill-blocks.ts';
 import type { ReviewedDrill } from '../../questions/review/result.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
-import type { CommandLine } from '../arguments/command-line.ts';
 import { type TakesBenchmarks, withClusters } from '../flags/benchmarks.ts';
 import {
   detailsOption,
@@ -52,29 +47,6 @@ function lastOfEach(set: readonly string[]): string[] {
   return set.filter((text, i) => !set.slice(i + 1).some((later) => pathOf(later) === pathOf(text)));
 }
 
-/** Adds the commands that repeat the review and each of its runs. */
-function findingsOf(
-  name: string,
-  { drills = [], faults, fewer, recoveries = [], ...rest }: Reviewed,
-  typed: CommandLine,
-  options: ReviewCommandOptions,
-): ReviewFindings {
-  const repeat = (set: readonly string[], seed = options.seed): string =>
-    typed.sameCluster('run', lastOfEach([...options.set, ...set])).with({ seed, seeds: 1 }).text;
-  const mendedSeconds = options.recoveryTimeNs / 1e9;
-  const reruns = { try: options.try, 'no-try': options.try === false };
-  return {
-    name,
-    command: typed.repeated(options.set).with(reruns).text,
-    mendedSeconds,
-    drills: drills.map((one) => ({ ...one, repeat: one.set && repeat(one.set, one.seed) })),
-    faults: faults.map((fault) => ({ ...fault, repeat: repeat(fault.set) })),
-    fewer: fewer === null ? null : { ...fewer, repeat: repeat(fewer.set) },
-    recoveries: recoveries.map((one) => ({ ...one, repeat: repeat(one.set) })),
-    ...rest,
-  };
-}
-
 function reviewCommand(
   file: string,
   options: ReviewCommandOptions,
@@ -91,26 +63,22 @@ function reviewCommand(
       const verdict = drillVerdict(drills);
       if (verdict !== undefined) io.err(`${verdict.text} Other faults follow.\n`);
     };
-    const choices = { recoveryTimeNs, roll, scope, tries: options.try, onDrills };
-    const findings = findingsOf(
-      scenario.name,
-      await review({ scenario, read }, choices, study),
-      io.typed(),
-      options,
-    );
-    const pictures = (findings.drills ?? []).flatMap(({ drill, timeline }) => {
-      const title = `Hosts and clients: ${drill.name} (${caseText(drill)})`;
-      return timeline ? canaryChart(title, timeline, timeline.seconds) : [];
-    });
-    const json = reviewJson(findings);
+    const commandFor = (more: readonly string[], own = seed): string =>
+      io
+        .typed()
+        .sameCluster('run', lastOfEach([...set, ...more]))
+        .with({ seed: own, seeds: 1 }).text;
+    const choices = { recoveryTimeNs, roll, scope, tries: options.try, onDrills, commandFor };
+    const result = await review({ scenario, read }, choices, study);
+    const reruns = { try: options.try, 'no-try': options.try === false };
+    const command = io.typed().repeated(set).with(reruns).text;
+    const json = jsonText({ ...result, command });
     writeStudyFiles(out, [
       { name: 'review.json', text: json },
-      { name: REPORT, text: answerPage(reviewAnswer(findings), pictures) },
+      { name: REPORT, text: reviewPage(result, command) },
     ]);
-    const answer = reviewAnswer({ ...findings, report: `${out}/${REPORT}` });
-    const added = await measureAdded(scenario, 'without a drill', study);
-    const code = exitStatusOf([findings.verdict]);
-    return { code, answers: [withAddedFigures(answer, added)], json: () => json };
+    const answer = reviewAnswer(result, command, `${out}/${REPORT}`);
+    return { code: exitStatusOf([result.verdict]), answers: [answer], json: () => json };
   });
 }
 

@@ -2,18 +2,12 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Scenario, ThresholdScenario } from '../../../spec/scenario/index.ts';
-import type { Diagnosis, PointSummary } from '../../analyze/causes/diagnosis.ts';
-import { type TimerRule, timerRules } from '../../analyze/cluster/timers.ts';
-import {
-  type FaultCost,
-  faultCost,
-  lostSeconds,
-  type ReviewedService,
-} from '../../analyze/figures/fault-cost.ts';
-import { type StoreGrowth, storeGrowth } from '../../analyze/figures/store-of-run.ts';
+import { timerRules } from '../../analyze/cluster/timers.ts';
+import { addedFigures } from '../../analyze/figures/added-figures.ts';
+import { faultCost, lostSeconds, type ReviewedService } from '../../analyze/figures/fault-cost.ts';
+import { storeGrowth } from '../../analyze/figures/store-of-run.ts';
 import { patientLoads } from '../../analyze/notes/patient-clients.ts';
 import { type Headroom, headroomOf } from '../../analyze/verdicts/headroom.ts';
-import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { type AskedCase, changedCase } from '../../assess/asked-case.ts';
 import { withCompactionTried } from '../../assess/conditions/compaction.ts';
 import { answered, decidingCase } from '../../assess/deciding-case.ts';
@@ -24,9 +18,16 @@ import type { Study } from '../../assess/study.ts';
 import { scaleLoad } from '../plan/demand/scale-load.ts';
 import { type DrillChoices, reviewDrills } from './drills.ts';
 import { type ReviewFault, reviewFaults } from './faults.ts';
-import type { ReviewedDrill } from './result.ts';
-import { type TriedShock, tryShocks } from './shocks.ts';
-import { type ReviewVerdict, reviewVerdict } from './verdict.ts';
+import type {
+  CostedFault,
+  FewerMachines,
+  LoadStep,
+  ReviewedDrill,
+  ReviewFindings,
+  ReviewResult,
+} from './result.ts';
+import { tryShocks } from './shocks.ts';
+import { reviewVerdict } from './verdict.ts';
 
 /**
  * Long enough for automatic recovery: a client detects a dead connection after 45 s
@@ -48,54 +49,14 @@ const ETCD_SERVICES: readonly ReviewedService[] = [
   { name: 'requests', metric: 'wavetank_client_requests', countsFailures: true },
 ];
 
-/** Parses the scenario with extra settings; returns null if they are invalid. */
-export type ReadWith = (set: readonly string[]) => Scenario | null;
-
-export interface CostedFault {
-  readonly fault: ReviewFault;
-  readonly set: readonly string[];
-  /** Cost to the worst affected service. */
-  readonly cost: FaultCost;
-  readonly lostSeconds: number;
-}
-
-export interface FewerMachines {
-  readonly set: readonly string[];
-  readonly what: string;
-  readonly steps: ReadonlyArray<{
-    readonly factor: number;
-    readonly holds: boolean;
-    readonly crossed: readonly ThresholdResult[];
-    /** Why the step does not hold. */
-    readonly diagnosis?: Diagnosis;
-  }>;
-  /** Resource headroom at the scenario's unscaled load. */
-  readonly headroom: readonly Headroom[];
-}
-
-export interface Reviewed {
-  readonly verdict: ReviewVerdict;
-  /** What `run` finds without any drill. Absent for a study of availability. */
-  readonly asWritten?: PointSummary;
-  readonly drills?: readonly ReviewedDrill[];
-  /** The other parts of the review were not run, and are empty. */
-  readonly hasOnlyDrills?: true;
-  readonly faults: readonly CostedFault[];
-  readonly fewer: FewerMachines | null;
-  readonly store: StoreGrowth | null;
-  readonly timers: readonly TimerRule[];
-  /** Whether the cluster recovers from a stall and from a herd. */
-  readonly recoveries?: readonly TriedShock[];
-  /** Loads without a timeout or retries, which make those results optimistic. */
-  readonly patientLoads?: readonly string[];
-}
-
 export interface ReviewOptions extends Omit<DrillChoices, 'read'> {
   /** Time to repair a failure, ns. */
   readonly recoveryTimeNs: number;
   readonly scope?: 'drills' | 'all';
   /** Called before the rest of the review, which takes longer. */
   readonly onDrills?: (drills: readonly ReviewedDrill[]) => void;
+  /** The command that repeats one run. */
+  readonly commandFor?: (set: readonly string[], seed?: string) => string;
 }
 
 type Choices = ReviewOptions & DrillChoices;
@@ -104,17 +65,25 @@ async function faultsAndDrills(
   scenario: Scenario,
   options: Choices,
   study: Study,
-): Promise<Omit<Reviewed, 'verdict'>> {
-  const drills = await reviewDrills(scenario, options, study);
-  if (options.scope === 'drills')
-    return { drills, hasOnlyDrills: true, faults: [], fewer: null, store: null, timers: [] };
+): Promise<ReviewFindings> {
+  const repeatable = <T extends Pick<ReviewedDrill, 'set' | 'seed'>>(run: T): T => ({
+    ...run,
+    repeat: run.set && options.commandFor?.(run.set, run.seed),
+  });
+  const drills = (await reviewDrills(scenario, options, study)).map(repeatable);
+  if (options.scope === 'drills') return { drills, hasOnlyDrills: true };
   options.onDrills?.(drills);
+  const { faults, store } = await faultsOf(scenario, options, study);
+  const fewer = await withoutOne(scenario, options, study);
   return {
     drills,
-    ...(await faultsOf(scenario, options, study)),
-    fewer: await withoutOne(scenario, options, study),
+    hasOnlyDrills: false,
+    mendedSeconds: options.recoveryTimeNs / NS_PER_S,
+    faults: faults.map(repeatable),
+    fewer: fewer && repeatable(fewer),
+    store,
     timers: timerRules(scenario),
-    recoveries: await tryShocks(scenario, options.read, study),
+    recoveries: (await tryShocks(scenario, options.read, study)).map(repeatable),
     patientLoads: patientLoads(scenario),
   };
 }
@@ -123,7 +92,7 @@ export async function review(
   given: AskedCase,
   options: ReviewOptions,
   study: Study,
-): Promise<Reviewed> {
+): Promise<ReviewResult> {
   const own = given.scenario.availability ? undefined : await decidingCase(given, study);
   const subject = own && answered(own);
   const asWritten = subject && {
@@ -135,7 +104,11 @@ export async function review(
   const { scenario, read } = own?.credits ? changedCase(given, own.credits.apply) : given;
   const judgesThresholds = subject !== undefined && !fails(subject);
   const found = await faultsAndDrills(scenario, { ...options, read, judgesThresholds }, study);
-  return { verdict: reviewVerdict({ asWritten, ...found }), asWritten, ...found };
+  const verdict = reviewVerdict({ asWritten, ...found });
+  const { name, show } = given.scenario;
+  const [shown] = show ? await study.simulate([given.scenario], 'the figures of --show') : [];
+  const added = addedFigures(given.scenario, shown);
+  return { kind: 'wavetank/review/v1', name, verdict, asWritten, ...found, added };
 }
 
 /**
@@ -249,7 +222,7 @@ async function withoutOne(
     thresholds: lacksLimits(scenario) ? [...implied, ...given] : given,
     replications: 1,
   };
-  const steps: FewerMachines['steps'][number][] = [];
+  const steps: LoadStep[] = [];
   let headroom: readonly Headroom[] = [];
   for (const factor of LOAD_FACTORS) {
     const loaded = scaleLoad(judged, factor);

@@ -1,21 +1,34 @@
-/** What a review found in one drill. */
+/** The result of `review`: its JSON, what the library returns, and what the screen shows. */
+
 import type { Remedy } from '../../../spec/limits/index.ts';
 import type { Omission } from '../../../spec/scenario/index.ts';
-import type { Diagnosis } from '../../analyze/causes/diagnosis.ts';
+import type { Diagnosis, PointSummary } from '../../analyze/causes/diagnosis.ts';
+import type { TimerRule } from '../../analyze/cluster/timers.ts';
 import type { Drill } from '../../analyze/drills/drills.ts';
 import type { Failover } from '../../analyze/drills/failover.ts';
+import type { AddedFigure } from '../../analyze/figures/added-figures.ts';
+import type { FaultCost } from '../../analyze/figures/fault-cost.ts';
+import type { StoreGrowth } from '../../analyze/figures/store-of-run.ts';
+import type { Recovery } from '../../analyze/runs/recovery/types.ts';
+import type { Headroom } from '../../analyze/verdicts/headroom.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import type { CanaryResults } from '../../run/result.ts';
+import type { ReviewFault } from './faults.ts';
+
+export interface Repeatable {
+  /** The assignments that repeat the run. */
+  readonly set: readonly string[];
+  /** The command with them. The library has none. */
+  readonly repeat?: string;
+}
 
 /** A drill that was not run has only `drill`, which says why. */
-export interface ReviewedDrill {
+export interface ReviewedDrill extends Partial<Repeatable> {
   /** Its worst case, which `set`, `seed`, `timeline` and `diagnosis` belong to. */
   readonly drill: Drill;
   /** Absent for the scenario's own seed. */
   readonly seed?: string;
   readonly failover?: Failover;
-  /** The assignments that repeat its run, and the command with them. */
-  readonly set?: readonly string[];
-  readonly repeat?: string;
   readonly timeline?: CanaryResults & { readonly seconds: number };
   /** What the run rests on, and the scenario does not give. */
   readonly assumes?: readonly ('no reboot' | 'balancer' | 'memory')[];
@@ -28,3 +41,60 @@ export interface ReviewedDrill {
   readonly remedied?: Failover;
   readonly unhelpful?: readonly Remedy[];
 }
+
+export interface CostedFault extends Repeatable {
+  readonly fault: ReviewFault;
+  /** Cost to the worst affected service. */
+  readonly cost: FaultCost;
+  readonly lostSeconds: number;
+}
+
+export interface LoadStep {
+  readonly factor: number;
+  readonly holds: boolean;
+  readonly crossed: readonly ThresholdResult[];
+  /** Why the step does not hold. */
+  readonly diagnosis?: Diagnosis;
+}
+
+export interface FewerMachines extends Repeatable {
+  readonly what: string;
+  readonly steps: readonly LoadStep[];
+  /** Resource headroom at the scenario's unscaled load. */
+  readonly headroom: readonly Headroom[];
+}
+
+export interface TriedShock extends Repeatable {
+  readonly name: string;
+  readonly recovery: Recovery;
+}
+
+/** What a review tries besides the drills. */
+export interface DesignReview {
+  /** The time until a lasting failure is repaired. */
+  readonly mendedSeconds: number;
+  /** Worst first. */
+  readonly faults: readonly CostedFault[];
+  /** With one host down; null if there is only one host. */
+  readonly fewer: FewerMachines | null;
+  readonly store: StoreGrowth | null;
+  readonly timers: readonly TimerRule[];
+  /** Whether the cluster recovers from a stall and from a herd. */
+  readonly recoveries: readonly TriedShock[];
+  /** Loads without a timeout or retries, which make those results optimistic. */
+  readonly patientLoads: readonly string[];
+}
+
+export type ReviewFindings = {
+  /** What `run` finds without any drill. Absent for a study of availability. */
+  readonly asWritten?: PointSummary;
+  readonly drills: readonly ReviewedDrill[];
+} & ({ readonly hasOnlyDrills: true } | ({ readonly hasOnlyDrills: false } & DesignReview));
+
+export type ReviewResult = ReviewFindings & {
+  readonly kind: 'wavetank/review/v1';
+  readonly name: string;
+  readonly verdict: 'pass' | 'fail' | 'inconclusive';
+  /** The figures of `show`, without a drill. */
+  readonly added: readonly AddedFigure[];
+};

@@ -1,9 +1,10 @@
 /** The part of `wavetank review` that asks whether a cluster recovers from a stall and a herd. */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { Recovery } from '../../analyze/runs/recovery/types.ts';
 import { RECOVERY_WAIT_S, runUntilRecovery } from '../../assess/faults/recovery.ts';
 import type { Study } from '../../assess/study.ts';
+import type { DrillChoices } from './drills.ts';
+import type { TriedShock } from './result.ts';
 
 const WARMUP_S = 5;
 const AT_S = 15;
@@ -15,10 +16,6 @@ interface Shock {
   readonly name: string;
   readonly set: readonly string[];
   readonly lastsS: number;
-}
-
-export interface TriedShock extends Pick<Shock, 'name' | 'set'> {
-  readonly recovery: Recovery;
 }
 
 function shocksOf({ kubernetes }: Scenario): Shock[] {
@@ -52,7 +49,7 @@ function shocksOf({ kubernetes }: Scenario): Shock[] {
 /** `read` returns null for settings that the scenario does not allow. */
 export async function tryShocks(
   scenario: Scenario,
-  read: (set: readonly string[]) => Scenario | null,
+  read: DrillChoices['read'],
   study: Study,
 ): Promise<TriedShock[]> {
   const tried: TriedShock[] = [];
