@@ -1,4 +1,4 @@
-/** Judges a percentile in a run whose length the user did not choose. */
+/** Judges a percentile in a run that is not sized for it, as in a gate or a review. */
 import type { ThresholdResult } from '../analyze/verdicts/thresholds.ts';
 
 /** A sample is near a limit from this share of it. */

@@ -11,7 +11,7 @@ import type { ReviewResult } from '../../src/questions/review/result.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';
-import { call, temporaryFolder } from './support.ts';
+import { call, replyOf, temporaryFolder } from './support.ts';
 import { jsonOf, toneOf } from './typed-answers.ts';
 
 const test = twoLevelSuite('cli: drills', {
@@ -56,6 +56,22 @@ test("a drill has the cautions of its run, such as RKE2's forced stop", async ()
   const { drills } = await review('--no-try', '-s', 'kubernetes.controlPlane.distribution=rke2');
   const kinds = drills[0].omissions?.map(({ kind }) => kind);
   assert.ok(kinds?.includes('forced-etcd-stop'), `${kinds}`);
+});
+
+test('a percentile that lacks samples leaves a review open only if they are near its limit', async () => {
+  const load =
+    'kubernetes.load=[{ name: few, requests: { verb: get, resource: nodes, rate: 3/s } }]';
+  const within = (limit: string) => {
+    const threshold = `{ metric: wavetank_load_request_duration_seconds, expect: p99 < ${limit} }`;
+    return review('--no-try', ...ONE_ZONE, '-s', load, '-s', `thresholds=[${threshold}]`);
+  };
+  // 3 calls per second give about 75 samples, and a p99 needs 381.
+  const { result } = await within('10s');
+  assert.equal(result.code, 0, result.out);
+  const [{ sparse }] = jsonOf<ReviewResult>(result).asWritten!.thresholds;
+  const near = await within(`${Math.ceil(1.1e9 * sparse!.max)}ns`);
+  assert.equal(near.result.code, 98, near.result.out);
+  record(replyOf(near.result).answers?.[0].verdict.text);
 });
 
 test('a loss is tried with the leader and with a standby', () => {

@@ -63,13 +63,10 @@ function withOwnVerdict(answer: Answer, point: PointSummary | undefined): Answer
       verdict: withConditionText(answer.verdict, conditions, answer.verdict.tone === 'bad'),
     };
   const { text } = headline([point], { exitCode: false, isClause: true });
-  const verdict = span(
-    `The scenario has problems without any drill. ${answer.verdict.text}`,
-    'bad',
-  );
+  const own = hasHarm ? 'has problems' : 'is not proven to pass';
   return {
     ...answer,
-    verdict: hasHarm ? verdict : answer.verdict,
+    verdict: span(`The scenario ${own} without any drill. ${answer.verdict.text}`, 'bad'),
     diagnosis: [
       withFact('own-verdict', paragraphs('Effect', [`without any drill, ${text}`], 'bad')),
       paragraphs('Cause', [point.diagnosis ? causeText(point.diagnosis) : '']),

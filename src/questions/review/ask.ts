@@ -2,18 +2,21 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Scenario, ThresholdScenario } from '../../../spec/scenario/index.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { timerRules } from '../../analyze/cluster/timers.ts';
 import { addedFigures } from '../../analyze/figures/added-figures.ts';
 import { faultCost, lostSeconds, type ReviewedService } from '../../analyze/figures/fault-cost.ts';
 import { storeGrowth } from '../../analyze/figures/store-of-run.ts';
 import { patientLoads } from '../../analyze/notes/patient-clients.ts';
 import { type Headroom, headroomOf } from '../../analyze/verdicts/headroom.ts';
+import { verdictOf } from '../../analyze/verdicts/objections.ts';
 import { type AskedCase, changedCase } from '../../assess/asked-case.ts';
 import { withCompactionTried } from '../../assess/conditions/compaction.ts';
 import { answered, decidingCase } from '../../assess/deciding-case.ts';
+import { passedIfFarBelow } from '../../assess/few-samples.ts';
 import { lacksLimits } from '../../assess/implied-slos.ts';
 import { judgeOnce } from '../../assess/judge.ts';
-import { fails } from '../../assess/outcome.ts';
+import { type Assessed, fails } from '../../assess/outcome.ts';
 import type { Study } from '../../assess/study.ts';
 import { scaleLoad } from '../plan/demand/scale-load.ts';
 import { type DrillChoices, reviewDrills } from './drills.ts';
@@ -88,6 +91,17 @@ async function faultsAndDrills(
   };
 }
 
+/** A review asks about faults, so a percentile that is far below its limit needs no proof. */
+async function withoutDrill(subject: Assessed, study: Study): Promise<PointSummary> {
+  const point = { ...subject.point, thresholds: subject.point.thresholds.map(passedIfFarBelow) };
+  const diagnosis = await withCompactionTried(subject, study);
+  return {
+    ...point,
+    diagnosis: diagnosis && { ...diagnosis, verdict: verdictOf(point) },
+    metrics: [],
+  };
+}
+
 export async function review(
   given: AskedCase,
   options: ReviewOptions,
@@ -95,11 +109,7 @@ export async function review(
 ): Promise<ReviewResult> {
   const own = given.scenario.availability ? undefined : await decidingCase(given, study);
   const subject = own && answered(own);
-  const asWritten = subject && {
-    ...subject.point,
-    diagnosis: await withCompactionTried(subject, study),
-    metrics: [],
-  };
+  const asWritten = subject && (await withoutDrill(subject, study));
   // A drill has its own length, and chooses the leader itself.
   const { scenario, read } = own?.credits ? changedCase(given, own.credits.apply) : given;
   const judgesThresholds = subject !== undefined && !fails(subject);
