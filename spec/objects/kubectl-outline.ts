@@ -1,6 +1,6 @@
 /**
- * The check that version 0.1.0 made of a kubectl command: a known verb, resource and name. Stored
- * results can have any command that passes it.
+ * The least that a kubectl command needs to run: a known verb, resource and name. A scenario that
+ * has run already is held only to this.
  */
 import { resourcesOf } from './kubectl-resources.ts';
 

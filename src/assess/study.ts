@@ -47,6 +47,7 @@ export interface Executed {
   readonly failure: RunFailure | null;
 }
 
+/** Runs the simulations of a question. Pass your own to use threads or a cache. */
 export interface Study {
   /** All replications of each scenario, in order. `label` names the step for a progress line. */
   simulate(scenarios: readonly Scenario[], label: string): Promise<RunResult[][]>;

@@ -8,7 +8,7 @@ import { UserError } from '../host/user-error.ts';
 import { refuseIfLocked } from './directory-lock.ts';
 import { EDITED, FOREIGN_FILE_MESSAGE, headOf, isOccupied, notReplaced } from './listed-files.ts';
 
-/** How each kind of output begins, in every released version. */
+/** How each kind of output begins. Only add to a pattern, since users keep their files. */
 const SIGNATURES = {
   report: /^<!doctype html>\n<html lang="en"><head>.*<title>[^<]* – wavetank<\/title>/,
   page: /^<!doctype html>\n<html lang="en"><head>.*<title>[^<]*wavetank[^<]*<\/title>/,
@@ -38,7 +38,7 @@ export function withChecksum(html: string): string {
   return `${html}<!-- wavetank sha256 ${createHash('sha256').update(html).digest('hex')} -->\n`;
 }
 
-/** Why the file may not be replaced; null if it may. Version 0.1.0 wrote no checksums. */
+/** Why the file may not be replaced; null if it may. A report needs no checksum. */
 export function reasonToKeep(path: string, kind: OutputKind): string | null {
   if (!isOutputOfKind(headOf(path), kind)) return FOREIGN_FILE_MESSAGE;
   if (kind !== 'report') return null;

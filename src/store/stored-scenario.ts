@@ -7,7 +7,7 @@ import type { FileReader } from '../scenario/reader/distribution.ts';
 import { parseDiskProfile } from '../scenario/reader/profile.ts';
 import type { DiskProfile } from '../scenario/schema/value-types.ts';
 import { topLevelValues } from '../scenario/syntax/flow-style.ts';
-import { MANIFEST_SCENARIO } from './migrate/scenarios.ts';
+import { MANIFEST_SCENARIO, migratePing } from './migrate/scenarios.ts';
 
 /** The text of each file that a scenario references, by its name there. */
 export type StoredFiles = Readonly<Record<string, string>>;
@@ -20,7 +20,10 @@ export function storedReader(
   const asWritten = withMeasurements((path) => ({ text: files[path] }));
   return (path, config, use) => {
     const storedAs = use && storedName(path, use);
-    if (storedAs && Object.hasOwn(files, storedAs)) return { text: files[storedAs], storedAs };
+    if (storedAs && Object.hasOwn(files, storedAs)) {
+      const text = files[storedAs];
+      return { text: use === 'ping' ? migratePing(text) : text, storedAs };
+    }
     return (Object.hasOwn(files, path) ? asWritten : otherwise)(path, config, use);
   };
 }

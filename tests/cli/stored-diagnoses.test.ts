@@ -1,4 +1,5 @@
 /** Opens results that each release stored with a diagnosis, and compares it with today's. */
+
 import * as assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -10,6 +11,7 @@ import { renderText } from '../../src/output/run-text.ts';
 import { migrateAnswer } from '../../src/store/migrate/answers.ts';
 import { readResults } from '../../src/store/read-results.ts';
 import { summarizeSet } from '../../src/store/result-set.ts';
+import { parsePrinted } from '../../src/store/stored-scenario.ts';
 import { assertShape } from '../support/shape.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 
@@ -74,6 +76,13 @@ for (const commit of ['34a7c94', '0cbdcc1']) {
 test('the sentences on leader placements join the conclusion', () => {
   const { remarks } = migrateAnswer({ tried: [], remarks: { conclusion: 'A.', leaders: ['B.'] } });
   assert.deepEqual(remarks, { conclusion: 'A. B.' });
+});
+
+test('a stored ping without remarks gives its round trip', () => {
+  const stored = { rtt: { kind: 'constant', value: 7e6 }, file: 'ping.txt', runs: 1 };
+  const text = `${readFileSync(join(ROOT, FIXTURES, 'tiny.yaml'))}network: { peerRtt: { ping: ping.txt } }`;
+  const { scenario } = parsePrinted(text, 'x', { 'ping of ping.txt': JSON.stringify(stored) });
+  assert.deepEqual(scenario?.network.peerRtt, stored.rtt);
 });
 
 test.run();

@@ -68,8 +68,8 @@ export interface Effect {
   readonly verdict: EffectVerdict;
   /** Set if samples of the constants contradict the result over seeds. */
   readonly decidedBy: DecidingConstant | null;
-  /** What the change makes worse, as `gate` judges it; absent in results of earlier versions. */
-  readonly harms?: readonly Check[];
+  /** What the change makes worse, as `gate` judges it. */
+  readonly harms: readonly Check[];
 }
 
 export interface GoalAdvice {

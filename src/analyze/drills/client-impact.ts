@@ -22,7 +22,7 @@ export interface ClientImpact {
   /** Nodes that the fault itself stopped. */
   readonly nodesDown: number;
   /** The median write of the slowest canary, at the start of the run and at its end. */
-  readonly writeSeconds?: { readonly before: number; readonly after: number };
+  readonly writeSeconds: { readonly before: number; readonly after: number };
 }
 
 /** The worst first. Seeds differ by less than this. 10 s is the renew deadline of a lease. */
@@ -68,7 +68,7 @@ export function clientImpact(scenario: Scenario, run: RunResult): ClientImpact {
   const stale = clients.flatMap(({ stale }) => stale.map(([fromNs, toNs]) => toNs - fromNs));
   const [exits] = figureValues(LOST_LEASES, 'count', [run]).values;
   const slowest = (part: 'earlyNs' | 'lateNs'): number =>
-    Math.max(0, ...clients.map((one) => medianOf(one[part] ?? []) ?? 0)) / NS_PER_S;
+    Math.max(0, ...clients.map((one) => medianOf(one[part]) ?? 0)) / NS_PER_S;
   return {
     writes: clients.reduce((sum, { writes }) => sum + writes, 0),
     failedWrites: clients.flatMap(({ failed }) => failed).length,

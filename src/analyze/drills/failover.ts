@@ -29,11 +29,10 @@ export interface Failover {
   readonly recoverySeconds: number;
   /** The most memory that the processes of one surviving host used, without mapped files. */
   readonly peakBytes: number;
-  /** Results of earlier versions do not have it, nor the members below. */
-  readonly clients?: ClientImpact;
+  readonly clients: ClientImpact;
   /** Empty if real runs have checked this drill on such a control plane. */
-  readonly unchecked?: readonly UncheckedFact[];
-  /** Every run, the worst first. Each figure above is then the worst of all runs. */
+  readonly unchecked: readonly UncheckedFact[];
+  /** In the result of several runs: each of them, the worst first. The figures are the worst. */
   readonly cases?: readonly DrillCase[];
 }
 

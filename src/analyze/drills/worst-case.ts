@@ -13,7 +13,7 @@ export interface DrillCase {
 function bySeverity({ failover: a }: DrillCase, { failover: b }: DrillCase): number {
   const differences = [
     Number(b.outcome !== 'recovered') - Number(a.outcome !== 'recovered'),
-    ...IMPACT_FIGURES.map((one) => Math.round(b.clients![one]) - Math.round(a.clients![one])),
+    ...IMPACT_FIGURES.map((one) => Math.round(b.clients[one]) - Math.round(a.clients[one])),
   ];
   return differences.find((one) => one !== 0) ?? 0;
 }
@@ -25,7 +25,7 @@ function worstImpact(impacts: readonly ClientImpact[]): ClientImpact {
     ...impacts[0],
     ...Object.fromEntries(IMPACT_FIGURES.map((key) => [key, worstIn((one) => one[key])[key]])),
     writes: worstIn((one) => one.failedWrites).writes,
-    writeSeconds: worstIn((one) => one.writeSeconds?.after ?? 0).writeSeconds,
+    writeSeconds: worstIn((one) => one.writeSeconds.after).writeSeconds,
   };
 }
 
@@ -40,7 +40,7 @@ export function worstCase<Case extends DrillCase>(cases: readonly Case[]): Case 
     ...all[0],
     recoverySeconds: Math.max(...all.map(({ recoverySeconds }) => recoverySeconds)),
     peakBytes: Math.max(...all.map(({ peakBytes }) => peakBytes)),
-    clients: worstImpact(all.map(({ clients }) => clients!)),
+    clients: worstImpact(all.map(({ clients }) => clients)),
     cases: sorted.map(({ drill, seed, failover }) => ({ drill, seed, failover })),
   };
   return { ...sorted[0], failover };

@@ -47,10 +47,10 @@ export async function explainPoints(
   study: Study,
 ): Promise<Summary> {
   let rerunPoints = 0;
-  const firstFailure = summary.points.find(({ diagnosis }) => diagnosis?.verdict === 'fail');
+  const firstFailure = summary.points.find(({ diagnosis }) => diagnosis.verdict === 'fail');
   const points: PointSummary[] = [];
   for (const given of summary.points) {
-    const isLaterFailure = given.diagnosis?.verdict === 'fail' && given !== firstFailure;
+    const isLaterFailure = given.diagnosis.verdict === 'fail' && given !== firstFailure;
     if (isLaterFailure || rerunPoints >= RERUN_POINTS_MAX) {
       points.push(given);
       continue;

@@ -114,7 +114,7 @@ async function runCase(
 
 /** A large cluster gets one more seed, and a small one up to four. */
 function furtherSeeds({ scenario, run, failover }: DrillRun): string[] {
-  if (!risksLeases(failover.clients!)) return [];
+  if (!risksLeases(failover.clients)) return [];
   const length = Math.max(1, Math.min(SEEDS_MAX - 1, Math.floor(EVENTS.doubt / run.eventCount)));
   return Array.from({ length }, (_, i) => `${scenario.seed}-${i + 2}`);
 }

@@ -9,7 +9,6 @@ export const calibrateCodes = {
     title: 'format not recognised',
     text: 'The text is not fio output, an etcd log, Prometheus text or a CSV of latencies.',
   },
-  WT6004: { title: 'formats mixed', text: 'Earlier versions refused files of several kinds.' },
   WT6005: { title: 'no input', text: 'No file was given.' },
   WT6006: { title: 'invalid option', text: 'An option is negative, zero or not a number.' },
   WT6010: { title: 'JSON broken', text: 'The JSON is truncated or invalid.' },

@@ -36,13 +36,15 @@ export function caseText(drill: Drill): string {
   return drill.leads === undefined ? target : `${target}, ${drill.leads ? 'leader' : 'standby'}`;
 }
 
-export function uncheckedNames(failovers: readonly Pick<Failover, 'unchecked'>[]): string[] {
+export function uncheckedNames(
+  failovers: readonly Partial<Pick<Failover, 'unchecked'>>[],
+): string[] {
   const facts = new Set(failovers.flatMap(({ unchecked = [] }) => unchecked));
   return [...facts].map((one) => UNCHECKED[one]);
 }
 
 /** '' if real runs have checked every drill. */
-export function uncheckedText(failovers: readonly Pick<Failover, 'unchecked'>[]): string {
+export function uncheckedText(failovers: readonly Partial<Pick<Failover, 'unchecked'>>[]): string {
   const names = inWords(uncheckedNames(failovers), 'or');
   return names && `No real run has checked a drill with ${names}.`;
 }

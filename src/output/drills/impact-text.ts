@@ -56,8 +56,8 @@ export function failoverText(failover: Failover): string {
   if (outcome === 'OOM kill') return `After a ${fault}, ${subject} is OOM-killed.`;
   if (outcome === 'crash loop') return `After a ${fault}, ${subject} is in a crash loop.`;
   const when = recoverySeconds === 0 ? 'throughout' : `${recoverySeconds} s after the start of`;
-  const cost = costText(clients ? [clients] : []);
-  const after = clients?.writeSeconds?.after;
+  const cost = costText([clients]);
+  const { after } = clients.writeSeconds;
   const latency = after ? ` A test write then takes ${formatSeconds(after)}.` : '';
   return `Simulated: within the SLOs ${when} a ${fault}${cost && `, with ${cost}`}.${latency}`;
 }
@@ -65,7 +65,7 @@ export function failoverText(failover: Failover): string {
 /** What a plan's survival costs; '' unless it has survived simulated drills. */
 export function survivalText(failovers: readonly Failover[] = []): string {
   if (failovers.length === 0 || failovers.some(({ outcome }) => outcome !== 'recovered')) return '';
-  const cost = costText(failovers.flatMap(({ clients }) => clients ?? []));
+  const cost = costText(failovers.map(({ clients }) => clients));
   const names = failovers.map(({ fault }) => `a ${fault}`);
   return `The plan survives ${inWords(names)}${cost && `, with up to ${cost}`}.`;
 }

@@ -2,7 +2,7 @@
 import type { Labels } from '../../../engine/metrics/index.ts';
 import { resourceOf } from '../../import/prometheus/resources.ts';
 
-/** The simulator's released queue names, and those of kube-controller-manager. */
+/** The simulator's queue names, and those of kube-controller-manager. */
 const QUEUES: ReadonlyMap<string, string> = new Map([
   ['endpointslice', 'endpoint_slice'],
   ['root-ca-cert-publisher', 'root_ca_cert_publisher'],

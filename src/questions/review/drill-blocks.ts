@@ -113,7 +113,7 @@ function screenTable(drills: readonly ReviewedDrill[]): Block {
     if (after === undefined) return [label, ...cells];
     const changes = FIGURES.map((figure) =>
       [
-        ...new Set([one.failover!.clients!, after].map((its) => impactValue(figure, its[figure]))),
+        ...new Set([one.failover!.clients, after].map((its) => impactValue(figure, its[figure]))),
       ].join(' → '),
     );
     return [label, ...changes, cells.at(-1)!];
@@ -123,13 +123,12 @@ function screenTable(drills: readonly ReviewedDrill[]): Block {
 
 /** Only the first reason fits in a row. JSON has them all. */
 function checkedCell(failover: Failover): Cell {
-  if (failover.unchecked === undefined) return '-';
   const [reason] = uncheckedNames([failover]);
   return reason ? span(`no: ${reason}`, 'warn') : `yes, at up to ${REAL_RUNS.nodesMax} nodes`;
 }
 
 function latencyCell({ outcome, clients }: Failover): Cell {
-  if (outcome !== 'recovered' || clients?.writeSeconds === undefined) return '-';
+  if (outcome !== 'recovered') return '-';
   const { before, after } = clients.writeSeconds;
   return `${formatSeconds(after)} (${formatSeconds(before)})`;
 }
@@ -174,7 +173,7 @@ function outageTexts({ drill, failover }: ReviewedDrill): string[] {
 function riskTexts({ failover, remedied, omissions = [] }: ReviewedDrill): string[] {
   const isRisky = [failover, remedied]
     .flatMap((one) => one?.cases?.map((run) => run.failover) ?? one)
-    .some((one) => one?.clients && risksLeases(one.clients));
+    .some((one) => one && risksLeases(one.clients));
   return [
     ...(isRisky
       ? ['the hang is near the renew deadline of 10 s, so more leases can be lost.']

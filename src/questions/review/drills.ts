@@ -68,9 +68,9 @@ async function attemptOf(
 
 function progressOf({ failover: best }: Attempt, { failover: next }: Attempt): Progress {
   if (next.outcome !== 'recovered') return 'none';
-  if (!harmsClients(next.clients!)) return 'resolved';
+  if (!harmsClients(next.clients)) return 'resolved';
   if (best.outcome !== 'recovered') return 'better';
-  const trends = impactChanges([[best.clients!, next.clients!]]).map(({ trend }) => trend);
+  const trends = impactChanges([[best.clients, next.clients]]).map(({ trend }) => trend);
   if (!trends.includes('better')) return 'none';
   return trends.includes('worse') ? 'mixed' : 'better';
 }
@@ -144,7 +144,7 @@ export async function reviewDrills(
       continue;
     }
     const { drill: worst, seed, scenario, run, failover, diagnosis } = first;
-    const isHarmful = diagnosis !== undefined || harmsClients(failover.clients!);
+    const isHarmful = diagnosis !== undefined || harmsClients(failover.clients);
     const seconds = scenario.horizonNs / NS_PER_S;
     const set = drillSettings(worst, seconds, own);
     reviewed.push({

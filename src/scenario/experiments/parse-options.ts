@@ -32,7 +32,7 @@ export interface ParseOptions {
   readonly hasRun?: boolean;
   /** The defaults of a measurement: the reference speed, and no assumed compaction or bandwidth. */
   readonly atReference?: boolean;
-  /** The scenario ran with the defaults of release 0.9 or earlier. */
+  /** The scenario is stored, and leaves out fields that have their former defaults. */
   readonly hasFormerDefaults?: boolean;
   /** The processes of the run's own components, which faults can target as `component/NAME`. */
   readonly components?: readonly string[];

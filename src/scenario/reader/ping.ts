@@ -52,7 +52,7 @@ const percent = (share: number): string => `${Number((share * 100).toPrecision(2
 export function pingCautions(ping: Ping, simulated: unknown): string[] {
   const { file, lost, loss, runs } = ping;
   const cautions = [
-    ...(ping.cautions ?? []),
+    ...ping.cautions,
     ...(runs > 1 ? [`${file} has ${runs} round trips, and the worst figures are used`] : []),
   ];
   if (lost === undefined || loss === undefined || lost === 0) return cautions;

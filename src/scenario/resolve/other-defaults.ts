@@ -1,4 +1,4 @@
-/** The defaults of scenarios that must repeat a run: a measurement, or an old release's result. */
+/** The defaults of scenarios that must repeat a run: a measurement, or a stored result. */
 
 import { REFERENCE_CPU_SPEED } from '../fields/cpu-speed.ts';
 import { NEVER } from '../fields/etcd.ts';

@@ -38,7 +38,7 @@ export interface PingValue {
   readonly loss?: number;
   /** The number of reports in the file. The figures are the worst of them. */
   readonly runs: number;
-  /** What could not be read, and the faults that the file shows. Absent in older results. */
-  readonly cautions?: readonly string[];
-  readonly troubles?: readonly string[];
+  /** What could not be read, and the faults that the file shows. */
+  readonly cautions: readonly string[];
+  readonly troubles: readonly string[];
 }

@@ -1,5 +1,7 @@
 /** Reads the scenarios of manifests and shards with the defaults that they ran with. */
+
 import type { ParseOptions } from '../../scenario/experiments/parse-options.ts';
+import type { PingValue } from '../../scenario/schema/value-types.ts';
 import type { ShardFile } from '../shards.ts';
 import type { Before } from './before.ts';
 
@@ -17,4 +19,10 @@ export const MANIFEST_SCENARIO = {
 
 export function migrateShard(file: Before<ShardFile, 'defaults'>): ShardFile {
   return { defaults: 1, ...file };
+}
+
+/** Up to 0.8.0, what was read from the output of ping has no remarks. */
+export function migratePing(json: string): string {
+  const ping: Before<PingValue, 'cautions' | 'troubles'> = JSON.parse(json);
+  return JSON.stringify({ ...ping, cautions: ping.cautions ?? [], troubles: ping.troubles ?? [] });
 }

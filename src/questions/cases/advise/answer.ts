@@ -83,7 +83,7 @@ function harmBlock(harms: readonly Check[] | undefined, count: number): Block {
 }
 
 /** Names the most important harm in a few words; '' if there is none. */
-function shortHarm({ harms = [] }: Effect): string {
+function shortHarm({ harms }: Effect): string {
   const [first, ...others] = byImportance(harms);
   if (first === undefined) return '';
   const more = others.length > 0 ? `, and ${others.length} more` : '';

@@ -38,7 +38,7 @@ function secondsOf({ scenario, runs }: SimulatedSide): number {
 export function requestsOf(side: SimulatedSide): Flows {
   const flows: Flows = new Map();
   const causes = side.runs
-    .flatMap(({ demand = [] }) => demand)
+    .flatMap(({ demand }) => demand)
     .flatMap(({ component, cpu }) => (component === 'kube-apiserver' ? cpu : []));
   for (const { cause, detail, count } of causes) {
     const requests = (count * secondsOf(side)) / side.runs.length;
@@ -75,7 +75,7 @@ function differences(before: Flows, after: Flows): [key: string, difference: num
   return [...keys].map((key) => [key, certainDifference(before.get(key), after.get(key))]);
 }
 
-function watchersOf({ runs: [{ demand = [] }] }: SimulatedSide, resource: string): number {
+function watchersOf({ runs: [{ demand }] }: SimulatedSide, resource: string): number {
   return demand
     .flatMap(({ relists = [] }) => relists)
     .reduce((sum, { detail, count }) => sum + (detail === resource ? count : 0), 0);

@@ -99,7 +99,7 @@ function signalOf({ facts }: CheckedChange): string {
   return facts?.kind === 'health' ? `${facts.signal.kind} ${facts.signal.subject}` : '';
 }
 
-function spareHosts({ runs: [{ health = [] }] }: SimulatedSide): number | undefined {
+function spareHosts({ runs: [{ health }] }: SimulatedSide): number | undefined {
   return health.find(({ kind, subject }) => kind === 'redundancy' && subject === 'hosts')?.wanted;
 }
 

@@ -100,7 +100,7 @@ export async function ladderOf(
   const atBad = judged.get(bad ?? Number.NaN);
   const isByCompaction =
     atBad?.scenario.kubernetes &&
-    atBad.summary.diagnosis?.causes.some(({ kind }) => kind === 'fsync');
+    atBad.summary.diagnosis.causes.some(({ kind }) => kind === 'fsync');
   const rungs: Rung[] = [];
   const isCompacted = scenarioAt(easiest).etcd.compactionAtNs !== undefined;
   for (const during of isCompacted ? STATES : STATES.slice(1)) {

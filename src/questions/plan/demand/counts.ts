@@ -129,7 +129,7 @@ export function countsOf(
     get('apiserver.startCpuNs') +
     crdCost({ get }, kubernetes.apiServer, 'StartNs') +
     get('storage.decodeByteNs') * countOf({ counts: types }, 'stored');
-  const watches = (run.demand ?? [])
+  const watches = run.demand
     .flatMap(({ relists = [] }) => relists)
     .reduce((sum, { detail, count }) => sum + (detail === '' ? count : 0), 0);
   const handshakeNs = kubernetes.apiServer.tls ? get('apiserver.tlsHandshakeNs') : 0;

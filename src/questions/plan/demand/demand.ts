@@ -121,7 +121,7 @@ export function qpsOf({ kubernetes }: Scenario, component: ControlPlaneComponent
 
 export function demandOf(judged: Judged): ClusterDemand {
   const { scenario, run, summary } = judged;
-  const { demand = [], diskLoad: disk } = run;
+  const { demand, diskLoad: disk } = run;
   assert(disk !== undefined, 'a run of this version has a disk load');
   // A burst fills any rate limit and any number of workers. That matters only if a run fails.
   const isSteady = !hasBursts(scenario);

@@ -161,7 +161,7 @@ async function simulated(
     isEstimate: false,
     use: rows[rows.length - 1].use,
     forecast: forecastOf(summary, scenario),
-    causes: summary.causes ?? [],
+    causes: summary.causes,
     rows: probe ? [rowOf(probe, largeHosts(basis).size, 'probe'), ...rows] : rows,
     estimate: probe ? undefined : { size: first.size, steady: first.steady },
     seeds: scenario.replications,
