@@ -44,11 +44,6 @@ function declarationsOf(name: string, file: URL): ts.NamedDeclaration[] {
     .flatMap(({ ownName = name, from }) => declarationsOf(ownName, from));
 }
 
-/** A pattern has no name, so its type stands for it. */
-function parameterName({ name, type }: ts.ParameterDeclaration): string {
-  return (ts.isIdentifier(name) ? name : (type ?? name)).getText();
-}
-
 export function libraryExports(): LibraryExport[] {
   return reExportsOf(new URL('../src/index.ts', import.meta.url))
     .sort((a, b) => compareText(a.name.toLowerCase(), b.name.toLowerCase()))
@@ -57,7 +52,7 @@ export function libraryExports(): LibraryExport[] {
       const text = ts.getTextOfJSDocComment(ts.getJSDocCommentsAndTags(node).at(-1)?.comment);
       if (text === undefined) throw new Error(`the export ${name} needs a comment`);
       const parameters = ts.isFunctionDeclaration(node)
-        ? node.parameters.map((one) => `${parameterName(one)}${one.initializer ? '?' : ''}`)
+        ? node.parameters.map((one) => `${one.name.getText()}${one.initializer ? '?' : ''}`)
         : undefined;
       return {
         name,

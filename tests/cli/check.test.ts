@@ -161,7 +161,7 @@ test('ci/check.sh uses the wavetank of its own clone if WAVETANK is empty', () =
   writeFileSync(at('clone/bin/wavetank.mjs'), 'console.log(process.argv.slice(2, 4).join());');
   const env = { ...process.env, WAVETANK: '', SCENARIO: 'a.yaml', OUT: 'out' };
   const { stdout } = spawnSync('bash', [at('clone/ci/check.sh')], { env, encoding: 'utf8' });
-  assert.equal(stdout, 'run,a.yaml\ncheck,out\n');
+  assert.equal(stdout, 'run,a.yaml\ngate,out\n');
 });
 
 test('the GitHub and GitLab templates parse and call ci/check.sh', () => {

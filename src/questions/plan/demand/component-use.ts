@@ -21,7 +21,8 @@ export interface ComponentUse extends Omit<ReplicaUse, 'instance'> {
 }
 
 /** The mean CPU and memory of each component that the point has. */
-export function componentUse({ metrics }: Pick<PointResults, 'metrics'>): ComponentUse[] {
+export function componentUse(point: Pick<PointResults, 'metrics'>): ComponentUse[] {
+  const { metrics } = point;
   return COMPONENTS.flatMap((component) => {
     const named = (name: string): MetricSummary[] =>
       metrics.filter((metric) => metric.name === name && metric.labels.component === component);
