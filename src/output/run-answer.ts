@@ -1,6 +1,6 @@
 /** The answer of `run`, `replay`, `sweep` and `merge`. */
 
-import { hasCode } from '../analyze/notes/note.ts';
+import { hasCode } from '../analyze/notes/all-notes.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
 import { idleAxes } from '../analyze/verdicts/idle-axes.ts';
 import {

@@ -1,7 +1,7 @@
 /** Tests what an answer says about limits and assumptions that no run shows. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { designFindings } from '../../src/analyze/notes/design-notes.ts';
+import { etcdGuidance } from '../../src/analyze/notes/design-notes.ts';
 import { explain } from '../../src/scenario/help/explain.ts';
 import { scenarioOfFields } from '../support/reports.ts';
 import { call, replyOf, temporaryFolder } from './support.ts';
@@ -26,7 +26,7 @@ for (const [set, subjects] of [
   ],
 ]) {
   test(`${set.join(' ')} gets etcd's guidance on: ${subjects.join() || 'nothing'}`, () => {
-    const found = designFindings(0, scenarioOfFields(WRITERS, set));
+    const found = etcdGuidance({ scenario: scenarioOfFields(WRITERS, set) });
     assert.deepEqual(
       found.map(({ subject }) => subject),
       subjects,

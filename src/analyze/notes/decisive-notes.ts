@@ -1,8 +1,8 @@
 /** The one place that decides which notes and omissions could change an answer. */
 import type { OmissionTopic } from '../../../spec/scenario/index.ts';
+import { hasCode, type NoteCode, reachOf } from './all-notes.ts';
 import type { AnswerFacts } from './answer-facts.ts';
-import { hasCode, type Note, type NoteCode } from './note.ts';
-import { reachOf } from './note-reach.ts';
+import type { Note } from './note.ts';
 
 /** Notes that most files have, or that the first line covers. */
 const ROUTINE: readonly NoteCode[] = ['interrupted', 'stalls-assumed'];

@@ -6,9 +6,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import { memberDisks } from '../../scenario/resolve/disks.ts';
 import { ELECTION_TO_RTT } from '../cluster/timers.ts';
 import { diskFrom } from '../figures/disk-use.ts';
-import type { Finding } from './note.ts';
-
-type Guidance = Pick<Finding, 'subject' | 'message' | 'hint'>;
+import type { NotedPoint, Remark } from './note.ts';
 
 /** From this round trip on, the network is most of the time of a read. */
 const DISTANT_NS = 10 * NS_PER_MS;
@@ -16,7 +14,7 @@ const SLOWER_FACTOR = 3;
 
 const inMs = (ns: number): string => `${Math.ceil(Number((ns / NS_PER_MS).toPrecision(2)))} ms`;
 
-function timerGuidance({ etcd }: Scenario, rttNs: number): Guidance[] {
+function timerGuidance({ etcd }: Scenario, rttNs: number): Remark[] {
   const wantedNs = ELECTION_TO_RTT * rttNs;
   const isEnough = etcd.electionTimeoutNs >= wantedNs;
   if (isEnough && rttNs < DISTANT_NS) return [];
@@ -28,7 +26,7 @@ function timerGuidance({ etcd }: Scenario, rttNs: number): Guidance[] {
   return [{ subject: 'timers', message, hint }];
 }
 
-function quorumGuidance({ etcd, hosts }: Scenario): Guidance[] {
+function quorumGuidance({ etcd, hosts }: Scenario): Remark[] {
   const voters = etcd.members.filter(({ learner }) => !learner);
   const zones = voters.map(({ host }) => hosts.find(({ name }) => name === host)?.zone ?? '');
   const [largest, other] = groupsBy(zones, (zone) => zone).sort((a, b) => b.length - a.length);
@@ -42,7 +40,7 @@ function quorumGuidance({ etcd, hosts }: Scenario): Guidance[] {
   return [{ subject: 'quorum', message, hint: 'Use an odd number.' }];
 }
 
-function slowMemberGuidance(scenario: Scenario): Guidance[] {
+function slowMemberGuidance(scenario: Scenario): Remark[] {
   const seconds = memberDisks(scenario, 'walDisk').map((disk) => diskFrom(disk).fsyncSeconds);
   const slow = seconds.filter((one) => one > SLOWER_FACTOR * Math.min(...seconds));
   if (slow.length === 0 || 2 * slow.length >= seconds.length) return [];
@@ -52,7 +50,7 @@ function slowMemberGuidance(scenario: Scenario): Guidance[] {
   return [{ subject: 'disks', message, hint }];
 }
 
-function readGuidance({ workload, faults }: Scenario, rttNs: number): Guidance[] {
+function readGuidance({ workload, faults }: Scenario, rttNs: number): Remark[] {
   const reads = workload.some((one) => one.op === 'range' && one.consistency === 'linearizable');
   const isDelayed = faults.some(({ action }) => action.kind === 'delay');
   if (!reads || (!isDelayed && rttNs < DISTANT_NS)) return [];
@@ -61,7 +59,7 @@ function readGuidance({ workload, faults }: Scenario, rttNs: number): Guidance[]
   return [{ subject: 'reads', message, hint }];
 }
 
-export function designFindings(point: number, scenario: Scenario): Finding[] {
+export function etcdGuidance({ scenario }: Pick<NotedPoint, 'scenario'>): Remark[] {
   if (scenario.etcd.members.length === 1) return [];
   const rttNs = memberRttNs(scenario);
   return [
@@ -69,5 +67,5 @@ export function designFindings(point: number, scenario: Scenario): Finding[] {
     ...quorumGuidance(scenario),
     ...slowMemberGuidance(scenario),
     ...readGuidance(scenario, rttNs),
-  ].map((one) => ({ ...one, code: 'etcd-guidance', point, weight: rttNs }));
+  ].map((one) => ({ ...one, weight: rttNs }));
 }

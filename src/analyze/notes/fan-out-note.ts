@@ -1,12 +1,10 @@
 /** Says when an API server sends as many watch events as real ones did when they slowed down. */
-import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { PointSummary } from '../causes/diagnosis.ts';
-import type { Finding } from './note.ts';
+import type { NotedPoint, Remark } from './note.ts';
 
 /** Two measured clusters slowed at about twice this rate (validation/load-test/README.md). */
 const EVENTS_PER_SECOND_MAX = 100_000;
 
-export function fanOutFindings({ point, metrics }: PointSummary, scenario: Scenario): Finding[] {
+export function fanOut({ summary: { metrics }, scenario }: NotedPoint): Remark[] {
   const apiServer = scenario.kubernetes?.apiServer;
   // The cost of contention profiling is fitted to such a rate, and has its own note.
   if (apiServer === undefined || apiServer.profilesContention) return [];
@@ -19,7 +17,5 @@ export function fanOutFindings({ point, metrics }: PointSummary, scenario: Scena
     `Each API server sends ${Math.round(perSecond / 1000)} k watch events per second. At such a ` +
     'rate, writes on a real cluster took far longer than simulated, with half its cores idle.';
   const hint = 'Work that waits for one write after another, such as creating Services, can queue.';
-  return [
-    { code: 'fan-out', subject: '', message, hint, bias: 'optimistic', point, weight: perSecond },
-  ];
+  return [{ message, hint, bias: 'optimistic', weight: perSecond }];
 }

@@ -6,7 +6,7 @@
 import { LOSS_VALIDATED } from '../../../models/network/index.ts';
 import type { Bias, Omission } from '../../../spec/scenario/index.ts';
 import { factorsText } from '../figures/real-range.ts';
-import type { NoteCode } from './note.ts';
+import type { NoteCode } from './all-notes.ts';
 
 const MS = 1e6;
 

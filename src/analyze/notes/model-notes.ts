@@ -10,10 +10,11 @@ import { hasProduction } from '../../scenario/kubernetes/added-nodes.ts';
 import { hasLoss } from '../../scenario/resolve/network.ts';
 import { isNodeCount, timesObservedSize } from '../cluster/node-count.ts';
 import type { ScenarioPoint } from '../figures/measured.ts';
+import type { NoteCode } from './all-notes.ts';
 import { gapText, openGaps } from './gap-notes.ts';
 import { kubernetesConditions } from './kubernetes-notes.ts';
 import { cautionOf, LIMITATIONS, VALIDATED } from './limitations.ts';
-import type { Finding, NoteCode } from './note.ts';
+import type { Finding } from './note.ts';
 import { omissionFinding } from './omission-notes.ts';
 
 /** Printed in every summary. */

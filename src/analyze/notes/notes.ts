@@ -8,13 +8,24 @@ import type { PointSummary } from '../causes/diagnosis.ts';
 import type { AskedQuestion } from '../cluster/question.ts';
 import type { ScenarioPoint } from '../figures/measured.ts';
 import type { ExitStatus } from '../verdicts/thresholds.ts';
+import { rankedNotes, runFindings, scenarioFindings } from './all-notes.ts';
 import { modelFindings } from './model-notes.ts';
-import type { Finding } from './note.ts';
-import { type Note, rankedNotes } from './note.ts';
+import type { Finding, Note } from './note.ts';
 import { metFindings } from './omission-notes.ts';
-import { runFindings } from './run-notes.ts';
 import { stallFindings, timeoutNotes } from './stall-notes.ts';
 import { unusedSettings } from './unused-settings.ts';
+
+/** The warnings that the models gave. */
+function ofModels(summary: PointSummary, runs: readonly RunResult[]): Finding[] {
+  return runs.flatMap((run) =>
+    run.warnings.map(({ flowSchemas: _, ...warning }) => ({
+      ...warning,
+      subject: warning.weight === undefined ? warning.message : '',
+      point: summary.point,
+      weight: warning.weight ?? 0,
+    })),
+  );
+}
 
 /** What the runs of one point show. */
 export function pointFindings(
@@ -25,7 +36,9 @@ export function pointFindings(
 ): Finding[] {
   return [
     ...unusedSettings(summary, scenario, runs),
-    ...runFindings(summary, scenario, runs, profiles),
+    ...scenarioFindings(scenario, summary.point),
+    ...runFindings({ summary, scenario, runs, profiles }),
+    ...ofModels(summary, runs),
     ...stallFindings(summary.point, scenario, runs[0]),
     ...metFindings(runs, summary.point),
   ];

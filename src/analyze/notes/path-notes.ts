@@ -1,26 +1,14 @@
 /** Notes on how clients are spread over the API servers, and on who owns their paths. */
+
 import { unsimulatedWatches } from '../../../models/apiserver/index.ts';
-import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/result.ts';
-import type { Finding } from './note.ts';
+import type { NotedPoint, Remark } from './note.ts';
 
 /** A server with less than this part of an even share is worth a note. */
 const SHARE_MIN = 0.5;
 
-export function pathFindings(
-  point: number,
-  { kubernetes }: Scenario,
-  runs: readonly RunResult[],
-): Finding[] {
-  if (kubernetes === null || runs.length === 0) return [];
-  return [...unevenWatches(point, kubernetes, runs[0]), ...managedPaths(point, kubernetes)];
-}
-
-function unevenWatches(
-  point: number,
-  { apiServer }: KubernetesScenario,
-  { metrics }: RunResult,
-): Finding[] {
+export function unevenWatches({ scenario, runs }: NotedPoint): Remark[] {
+  if (scenario.kubernetes === null || runs.length === 0) return [];
+  const [{ apiServer }, { metrics }] = [scenario.kubernetes, runs[0]];
   const own = unsimulatedWatches(apiServer);
   // A server that is down lacks even its own watches.
   const servers = metrics.levels
@@ -42,14 +30,16 @@ function unevenWatches(
   const message =
     `Watches stay uneven after the restart: ${least.name} ends with ${least.watches} of ${all}, ` +
     `and ${most.name} with ${most.watches}. --goaway-chance moves requests, but no open watch.`;
-  return [{ code: 'uneven-watches', subject: '', message, hint: '', point, weight: most.watches }];
+  return [{ message, weight: most.watches }];
 }
 
-function managedPaths(point: number, { provider, apiServer }: KubernetesScenario): Finding[] {
+export function managedPaths({ scenario: { kubernetes } }: NotedPoint): Remark[] {
+  if (kubernetes === null) return [];
+  const { provider, apiServer } = kubernetes;
   const isSet = apiServer.paths !== undefined || apiServer.loadBalancer === 'virtualIP';
   if (provider === undefined || !isSet) return [];
   const message =
     `${provider.toUpperCase()} owns the load balancer of its API servers. The run uses your ` +
     'settings for it, but you cannot apply them to the real cluster.';
-  return [{ code: 'managed-paths', subject: '', message, hint: '', point, weight: 1 }];
+  return [{ message, weight: 1 }];
 }

@@ -2,9 +2,8 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { isProfileLoad } from '../../scenario/kubernetes/pod-probe.ts';
-import type { PointSummary } from '../causes/diagnosis.ts';
 import type { MetricSummary } from '../figures/measured.ts';
-import type { Finding } from './note.ts';
+import type { NotedPoint, Remark } from './note.ts';
 
 /** Real clients often give up after this long. They allow a list more time. */
 const SLOW_SECONDS = { call: 3, list: 10 };
@@ -24,10 +23,8 @@ export function patientLoads({ kubernetes }: Scenario): string[] {
   );
 }
 
-export function patientClients(
-  { point, metrics, work = [] }: PointSummary,
-  scenario: Scenario,
-): Finding[] {
+export function patientClients({ summary, scenario }: NotedPoint): Remark[] {
+  const { metrics, work = [] } = summary;
   const strained = new Set([
     ...metrics.filter(isStrained).map(({ labels }) => labels.load),
     ...work.flatMap(({ kind, load, overdue }) => (kind === 'requests' && overdue > 0 ? load : [])),
@@ -37,7 +34,5 @@ export function patientClients(
   if (load === undefined) return [];
   const message = `Calls of "${load}" waited for seconds or were rejected. The run assumes patient, connected clients; real ones that time out and retry may not recover.`;
   const hint = 'Set `client` on the load.';
-  return [
-    { code: 'patient-clients', subject: '', bias: 'optimistic', message, hint, point, weight: 0 },
-  ];
+  return [{ bias: 'optimistic', message, hint }];
 }

@@ -2,10 +2,10 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
+import { hasCode, rankedNotes, scenarioFindings } from './all-notes.ts';
 import { conditionFindings } from './model-notes.ts';
-import { hasCode, type Note, rankedNotes } from './note.ts';
+import type { Note } from './note.ts';
 import { metFindings } from './omission-notes.ts';
-import { limitFindings } from './run-notes.ts';
 import { stallFindings } from './stall-notes.ts';
 import { settingFindings } from './unused-settings.ts';
 
@@ -16,7 +16,9 @@ const SIZE_LIMITS = ['nodes', 'pods', 'pods per node'];
 export function notesOfPlan(scenario: Scenario, runs: readonly RunResult[] = []): Note[] {
   return rankedNotes([
     ...settingFindings(scenario, 0),
-    ...limitFindings(0, scenario).filter(({ subject }) => SIZE_LIMITS.includes(subject)),
+    ...scenarioFindings(scenario, 0).filter(
+      (one) => !hasCode(one, 'supported-limit') || SIZE_LIMITS.includes(one.subject),
+    ),
     ...conditionFindings(scenario, { isPlan: true }),
     ...metFindings(runs, 0),
     ...runs.slice(0, 1).flatMap((run) => stallFindings(0, scenario, run)),

@@ -2,8 +2,9 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { PointSummary } from '../causes/diagnosis.ts';
+import { hasCode, type NoteCode, rankedNotes } from './all-notes.ts';
 import { type AnswerFacts, answerFacts, variedTopics } from './answer-facts.ts';
-import { hasCode, type Note, type NoteCode, rankedNotes } from './note.ts';
+import type { Note } from './note.ts';
 
 export interface SideNotes {
   /** Point 0 is the side before the change, and point 1 the side after it. */

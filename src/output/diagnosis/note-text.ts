@@ -1,7 +1,9 @@
 /** Turns notes into text for every format. */
+
+import { hasCode } from '../../analyze/notes/all-notes.ts';
 import { answerFacts } from '../../analyze/notes/answer-facts.ts';
 import { type DecisiveNote, decisiveNotes } from '../../analyze/notes/decisive-notes.ts';
-import { hasCode, type Note } from '../../analyze/notes/note.ts';
+import type { Note } from '../../analyze/notes/note.ts';
 import type { Summary } from '../../analyze/notes/notes.ts';
 import type { RunWarning } from '../../run/result.ts';
 import { type Answer, type AnswerNote, paragraphs, span } from '../answer.ts';

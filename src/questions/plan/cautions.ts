@@ -3,9 +3,10 @@
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { etcdDisks } from '../../analyze/figures/disk-stalls.ts';
 import { diskFrom, type PlannedDisk } from '../../analyze/figures/disk-use.ts';
+import { hasCode, type NoteCode } from '../../analyze/notes/all-notes.ts';
 import { type AnswerFacts, answerFacts, nearlyFull } from '../../analyze/notes/answer-facts.ts';
 import { decisiveNotes } from '../../analyze/notes/decisive-notes.ts';
-import { hasCode, type Note, type NoteCode } from '../../analyze/notes/note.ts';
+import type { Note } from '../../analyze/notes/note.ts';
 import { notesOfPlan } from '../../analyze/notes/plan-notes.ts';
 import { endsBeforeReaction } from '../../analyze/verdicts/doubts.ts';
 import type { Headroom } from '../../analyze/verdicts/headroom.ts';

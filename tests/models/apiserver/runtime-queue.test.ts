@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import { Simulation } from '../../../engine/core/index.ts';
 import { LevelLocks } from '../../../models/apiserver/flow-control/level-locks.ts';
 import { remediesFor } from '../../../src/analyze/causes/limits/limits.ts';
-import { fanOutFindings } from '../../../src/analyze/notes/fan-out-note.ts';
+import { fanOut } from '../../../src/analyze/notes/fan-out-note.ts';
 import { conditionsFor } from '../../../src/analyze/notes/model-notes.ts';
 import { readScenario } from '../../../src/questions/library.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -77,7 +77,7 @@ test('an agent on every node that watches everything can move to a Deployment', 
 test('a fan-out at which real servers slowed gets a note', () => {
   const notes = (count: number) => {
     const { point, scenario } = simulate(SERVICES, [`kubernetes.nodeGroups.node.count=${count}`]);
-    return fanOutFindings(point, scenario).map(({ bias }) => bias);
+    return fanOut({ summary: point, scenario, runs: [], profiles: [] }).map(({ bias }) => bias);
   };
   assert.deepEqual([notes(1000), notes(20)], [['optimistic'], []]);
 });

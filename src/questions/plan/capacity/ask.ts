@@ -38,7 +38,7 @@ import { growsCluster, type Question } from './question.ts';
 import { recoveryLimit } from './recovery-limit.ts';
 import type { CapacityResult, EstimatedCapacity, FoundCapacity } from './result.ts';
 import { searchLimit, undecidedOf } from './search.ts';
-import type { Search } from './searched.ts';
+import type { CapacitySearch } from './searched.ts';
 import { searchedCapacity } from './searched.ts';
 import { refuseUntestedSearch } from './varied-field.ts';
 
@@ -112,7 +112,7 @@ async function search(
   supply: Supply,
   found: CapacityEstimate | Decline,
   options: CapacityOptions,
-): Promise<Omit<Search, 'ignoredProvider'>> {
+): Promise<Omit<CapacitySearch, 'ignoredProvider'>> {
   const { path, range, also, isClockError } = question;
   const { study } = options;
   const estimate = isDecline(found) ? undefined : found;

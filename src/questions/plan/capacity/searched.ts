@@ -40,7 +40,7 @@ import type { FailingValue, SearchedCapacity } from './result.ts';
 import { undecidedOf } from './search.ts';
 
 /** What all runs for one question have shown. */
-export interface Search extends Pick<SearchedCapacity, 'ladder' | 'conditions'> {
+export interface CapacitySearch extends Pick<SearchedCapacity, 'ladder' | 'conditions'> {
   readonly searched: Searched;
   readonly interval: ConstantsInterval;
   readonly estimate: CapacityEstimate | Decline;
@@ -129,7 +129,11 @@ function fsyncOf(scenario: Scenario): SearchedCapacity['fsync'] {
   return { p99Seconds, medianSeconds };
 }
 
-function storeAt(value: number, scenario: Scenario, search: Search): StoreForecast | undefined {
+function storeAt(
+  value: number,
+  scenario: Scenario,
+  search: CapacitySearch,
+): StoreForecast | undefined {
   const { searched, estimate, supply } = search;
   if (!isDecline(estimate)) return estimatedStore(estimate, value, scenario);
   const [[at, nearest]] = [...searched.judged].sort(
@@ -141,7 +145,7 @@ function storeAt(value: number, scenario: Scenario, search: Search): StoreForeca
 
 function againstEstimate(
   question: Question,
-  { estimate, searched }: Search,
+  { estimate, searched }: CapacitySearch,
 ): Pick<SearchedCapacity, 'estimate' | 'declined'> {
   if (isDecline(estimate)) return growsCluster(question) ? { declined: estimate } : {};
   const limit = Math.min(question.range.high, estimate.limit);
@@ -150,7 +154,7 @@ function againstEstimate(
   return { estimate: { value: textIn(question, limit), agrees } };
 }
 
-export function searchedCapacity(question: Question, search: Search): SearchedCapacity {
+export function searchedCapacity(question: Question, search: CapacitySearch): SearchedCapacity {
   const { path, range, also, scenarioAt, contents, isClockError } = question;
   const { searched, interval, planned, supply, ignoredProvider, ladder, conditions } = search;
   const { good, bad, descending } = searched.capacity;

@@ -17,7 +17,7 @@ function combinations(axes: readonly (readonly string[])[]): string[][] {
   );
 }
 
-/** The settings of each side or point that can be the largest. `sides` has the `-s` of each side. */
+/** The settings of each side or point that can be the largest. `sides` has their `-s`. */
 export function demandsOf(sides: readonly (readonly string[])[], isSweep: boolean): string[][] {
   const all = sides.flatMap((set) => {
     const own = set.filter((one) => OF_DEMAND.test(one));
