@@ -11,11 +11,11 @@ import {
   unexercisedIn,
 } from '../analyze/figures/no-effect.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
-import { axesWithSameEvents } from '../analyze/verdicts/idle-axes.ts';
 import { canonicalScenario } from '../scenario/derived/canonical.ts';
 import { withSeeds } from '../scenario/derived/seeds.ts';
 import { sustainedBitsPerSecond } from '../scenario/hardware/instances.ts';
 import { atBaseline } from '../scenario/resolve/disk-limits.ts';
+import { axesWithSameEvents } from './idle-axes.ts';
 import type { Study } from './study.ts';
 
 /** Credits that the user has fixed stay. An instance's CPUs always run at their baseline. */

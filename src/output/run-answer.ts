@@ -2,7 +2,7 @@
 
 import { hasCode } from '../analyze/notes/all-notes.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
-import { idleAxes } from '../analyze/verdicts/idle-axes.ts';
+import { idleAxes } from '../assess/idle-axes.ts';
 import {
   type Answer,
   fitted,

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { test } from 'uvu';
 import { diskRates } from '../../src/analyze/figures/disk-use.ts';
-import { compactionFindings } from '../../src/analyze/notes/compaction-note.ts';
+import { slowCompaction } from '../../src/analyze/notes/disk-notes.ts';
 import { type Judged, judgeOnce } from '../../src/assess/judge.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { readScenario } from '../../src/questions/library.ts';
@@ -22,7 +22,8 @@ const run = (...set: string[]) => judgeOnce(read(set), '', localStudy());
 const figure = ({ summary }: Judged, name: string, statistic: 'count' | 'max') =>
   summary.metrics.find((one) => one.name === name)!.estimates[statistic]!.mean;
 const operations = (judged: Judged) => figure(judged, 'wavetank_disk_operations_total', 'count');
-const notes = (judged: Judged) => compactionFindings(judged.summary, judged.scenario, [judged.run]);
+const notes = ({ summary, scenario, run }: Judged) =>
+  slowCompaction({ summary, scenario, runs: [run], profiles: [] });
 const near = (value: number, expected: number, share: number) =>
   assert.ok(Math.abs(value / expected - 1) <= share, `${value} is not ${expected}`);
 
@@ -98,8 +99,8 @@ test('a cluster that compacts on a slow volume is warned that real stalls are lo
     'etcd.compactionAt=2s',
   );
   assert.deepEqual(
-    notes(judged).map(({ code, bias }) => [code, bias]),
-    [['slow-compaction', 'optimistic']],
+    notes(judged).map(({ bias }) => bias),
+    ['optimistic'],
   );
 });
 

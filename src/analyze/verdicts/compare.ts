@@ -193,7 +193,7 @@ export function parseGate(text: string): Gate | null {
   return { ...head, limit: (sign * values[0]) / scale, relative: false };
 }
 
-export interface GateResult {
+export interface GateOutcome {
   readonly gate: Gate;
   readonly verdict: Verdict;
   readonly unit: ThresholdResult['unit'];
@@ -255,7 +255,7 @@ export function evaluateGate(
   pairs: readonly RunPair[],
   windows: Windows = {},
   options: GateWording = {},
-): GateResult {
+): GateOutcome {
   return { gate, ...checkFigure(gate, pairs, windows, options).result };
 }
 
@@ -265,7 +265,7 @@ export function checkFigure(
   pairs: readonly RunPair[],
   windows: Windows,
   { moreRuns = MORE_SEEDS, zone = 1, slack = -Infinity }: GateWording,
-): { result: Omit<GateResult, 'gate'>; values: ValuePair[] } {
+): { result: Omit<GateOutcome, 'gate'>; values: ValuePair[] } {
   const { before, after, unit } = sidesOf(gate, pairs, windows);
   const values = valuePairs(before, after);
   const limitOf = (value: number): number =>

@@ -2,10 +2,10 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { ReadScenario } from '../../assess/study.ts';
+import { InvalidScenario } from '../../host/invalid-scenario.ts';
 import { jsonText } from '../../output/json.ts';
 import { NO_INCIDENT, postmortemAnswer } from '../../questions/postmortem/answer.ts';
 import { askPostmortem, beforeIncident, observedIncident } from '../../questions/postmortem/ask.ts';
-import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { loadObservation, type SourceOptions } from '../../sources/observation.ts';
 import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
 import { unixSeconds, withSource } from '../flags/metric-sources.ts';

@@ -12,6 +12,7 @@ import {
   scenariosOf,
   withoutEffect,
 } from '../../questions/validate/ask.ts';
+import { problemTexts } from '../../scenario/syntax/problem.ts';
 import { parseFile } from '../../sources/files/parse-file.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../flags/benchmarks.ts';
 import { examples, type Finish, setOption } from '../flags/options.ts';
@@ -45,7 +46,7 @@ function validateFile(
       ...implausible(scenarios, full.text, file, catalog),
     ];
     if (problems.length > 0) {
-      printProblems(problems, io);
+      printProblems(problemTexts(problems), io);
       const verdict = span(`${file}: ${counted(problems.length, 'error')}`, 'bad');
       return { code: EXIT.invalidScenario, answers: [{ verdict }] };
     }

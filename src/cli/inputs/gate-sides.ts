@@ -2,12 +2,12 @@
 
 import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
+import { InvalidScenario } from '../../host/invalid-scenario.ts';
 import type { AskedSide } from '../../questions/cases/sides.ts';
 import type { WrittenSides } from '../../questions/gate/as-written.ts';
 import type { GateInputs, GateSide } from '../../questions/gate/inputs.ts';
 import type { GateScenarios, ScenarioFlags } from '../../questions/gate/scenarios.ts';
 import { withSeeds } from '../../scenario/derived/seeds.ts';
-import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import { Benchmarks } from '../../sources/benchmark/compose.ts';
 import { readResults } from '../../store/read-results.ts';
 import { CommandLine } from '../arguments/command-line.ts';

@@ -6,6 +6,7 @@ import { detect, unusable } from '../../import/formats/detect.ts';
 import { isPasted } from '../../import/formats/pasted-file.ts';
 import { inAntitheticPairs } from '../../questions/cases/read.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
+import { problemTexts } from '../../scenario/syntax/problem.ts';
 import type { Loaded, LoadOptions, ParsedFile } from '../../sources/files/parse-file.ts';
 import { parseFile } from '../../sources/files/parse-file.ts';
 import { profilesOf } from '../../store/stored-scenario.ts';
@@ -55,7 +56,7 @@ function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
   if (asked !== null)
     return { ...asked, ...source, givenSettings, profiles: profilesOf(source.files) };
   const problems = problemsOf(parsed, file);
-  printProblems(problems, io);
+  printProblems(problemTexts(problems), io);
   io.err(`${file}: ${problems.length} error${problems.length === 1 ? '' : 's'}, nothing was run\n`);
   // A benchmark's variables can be credentials.
   if (!source.composed)

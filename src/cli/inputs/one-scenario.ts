@@ -2,9 +2,9 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { ReadScenario } from '../../assess/study.ts';
+import { InvalidScenario } from '../../host/invalid-scenario.ts';
 import { UserError } from '../../host/user-error.ts';
 import type { ReadCase } from '../../questions/cases/read.ts';
-import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import type { Loaded, LoadOptions } from '../../sources/files/parse-file.ts';
 import type { Io } from '../terminal/io.ts';
 import { loadScenario } from './load.ts';

@@ -2,13 +2,10 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { Interrupted } from '../../host/interrupted.ts';
+import { InvalidScenario } from '../../host/invalid-scenario.ts';
 import { UserError } from '../../host/user-error.ts';
 import { RunFailure } from '../../run/failure.ts';
 import { VERSION } from '../../run/version.ts';
-import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
-import type { Problem } from '../../scenario/syntax/problem.ts';
-import { renderProblem } from '../../scenario/syntax/problem.ts';
-import { printable } from '../../scenario/syntax/saved-text.ts';
 import { CommandLine } from '../arguments/command-line.ts';
 import { HIDDEN_VALUE } from '../arguments/credentials.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
@@ -26,15 +23,10 @@ function withoutVariables(argv: readonly string[]): string {
     .mapFlags(({ name, value }) => ({ name, value: value && hidden(value) })).text;
 }
 
-export function printProblems(problems: readonly Problem[], io: Io): void {
+/** Highlights the code at the start of each text, which users search for. */
+export function printProblems(texts: readonly string[], io: Io): void {
   const { red, bold } = io.errColors;
-  for (const problem of problems) {
-    const text = printable(renderProblem(problem));
-    // Highlight the leading error code, which users search for.
-    io.err(
-      `${red(bold(text.slice(0, problem.code.length)))}${text.slice(problem.code.length)}\n\n`,
-    );
-  }
+  for (const text of texts) io.err(`${text.replace(/^\w+/, (code) => red(bold(code)))}\n\n`);
 }
 
 function reportUserError(error: UserError, io: Io): ExitCode {
@@ -68,7 +60,7 @@ function reportRunFailure(error: RunFailure, argv: readonly string[], io: Io): E
 export function reportError(error: unknown, argv: readonly string[], io: Io): ExitCode {
   if (error instanceof Interrupted) return EXIT.interrupted;
   if (error instanceof InvalidScenario) {
-    printProblems(error.problems, io);
+    printProblems(error.texts, io);
     return EXIT.invalidScenario;
   }
   if (error instanceof UserError) return reportUserError(error, io);

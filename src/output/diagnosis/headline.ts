@@ -15,7 +15,6 @@ import {
   unsimulatedText,
 } from '../../analyze/runs/work.ts';
 import { pendingPods } from '../../analyze/verdicts/headroom-changes.ts';
-import { idleAxes } from '../../analyze/verdicts/idle-axes.ts';
 import {
   decidingObjection,
   failsAsExpected,
@@ -30,6 +29,7 @@ import {
   type Verdict,
 } from '../../analyze/verdicts/thresholds.ts';
 import { isMiss, worstFirst } from '../../analyze/verdicts/verdict-order.ts';
+import { idleAxes } from '../../assess/idle-axes.ts';
 import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import type { Tone } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';

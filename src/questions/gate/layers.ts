@@ -1,13 +1,19 @@
 /** Turns the two sides of a gate, and the scenario files below them, into one proposal. */
 
+import { InvalidScenario } from '../../host/invalid-scenario.ts';
 import type { JsonMap } from '../../import/text/json.ts';
 import { readPlain } from '../../scenario/syntax/document.ts';
-import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
+import { problemTexts } from '../../scenario/syntax/problem.ts';
 import { LARGE_HOST } from '../plan/demand/estimate.ts';
 import { hasNodes } from './cluster/cluster.ts';
 import { layered } from './cluster/merge.ts';
-import type { GateInputs, GateSide, ScenarioSide } from './inputs.ts';
-import { requireTools, sideError } from './inputs.ts';
+import {
+  type GateInputs,
+  type GateSide,
+  requireTools,
+  type ScenarioSide,
+  sideError,
+} from './inputs.ts';
 import { manifestsOf } from './proposal/manifests.ts';
 import { manifestProposal, scenarioProposal } from './proposal/proposal.ts';
 import type { Proposal } from './proposal/types.ts';
@@ -28,7 +34,7 @@ export interface Proposed {
 
 export function plainScenario({ name, text }: ScenarioSide): JsonMap {
   const { value, problems } = readPlain({ file: name, text });
-  if (problems.length > 0) throw new InvalidScenario(problems);
+  if (problems.length > 0) throw new InvalidScenario(problemTexts(problems));
   // The cast is safe: a side is a scenario only if it has the key apiVersion.
   return value as JsonMap;
 }

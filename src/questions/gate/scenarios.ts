@@ -3,6 +3,7 @@
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { AskedCase } from '../../assess/asked-case.ts';
 import type { Study } from '../../assess/study.ts';
+import { InvalidScenario } from '../../host/invalid-scenario.ts';
 import { profilesByName } from '../../import/profiles/named.ts';
 import type { JsonMap } from '../../import/text/json.ts';
 import { knownConstants } from '../../run/constants.ts';
@@ -12,8 +13,8 @@ import { initTemplate } from '../../scenario/help/template.ts';
 import { parseScenario, parseScenarioData } from '../../scenario/parse-scenario.ts';
 import { inItsLayer, readerOfLayers, recording } from '../../scenario/reader/layers.ts';
 import { namesClusterSetting } from '../../scenario/settings/asked.ts';
-import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
+import { problemTexts } from '../../scenario/syntax/problem.ts';
 import { casesOf } from '../cases/read.ts';
 import type { ScenarioSource } from './exercises/exercise.ts';
 import type { ScenarioSide } from './inputs.ts';
@@ -57,7 +58,7 @@ export class GateScenarios implements ScenarioSource {
         (one) => parseScenario(initTemplate('capacity'), { ...options, overrides: [one] }).problems,
       )
       .filter(({ code, path }) => code === 'WT1503' && path.includes('.extraArgs.'));
-    if (problems.length > 0) throw new InvalidScenario(problems);
+    if (problems.length > 0) throw new InvalidScenario(problemTexts(problems));
   }
 
   get setsOwnRun(): boolean {
@@ -86,7 +87,7 @@ export class GateScenarios implements ScenarioSource {
     const options = this.#parseOptions(side.name, [side], this.#flags.set);
     const parsed = parseScenario(side.text, options);
     const asked = casesOf(parsed, side.text, options);
-    if (asked === null) throw new InvalidScenario(parsed.problems);
+    if (asked === null) throw new InvalidScenario(problemTexts(parsed.problems));
     return asked.points;
   }
 
@@ -111,7 +112,7 @@ export class GateScenarios implements ScenarioSource {
     if (scenario === null) {
       // Only a text gives the problems their excerpts.
       const { problems } = this.parse(JSON.stringify(value, null, 1), MERGED, this.sources, set);
-      throw new InvalidScenario(problems.map((problem) => this.#inItsFile(problem)));
+      throw new InvalidScenario(problemTexts(problems.map((problem) => this.#inItsFile(problem))));
     }
     this.#read.set(key, scenario);
     return scenario;

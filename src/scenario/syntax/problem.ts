@@ -1,6 +1,8 @@
 /** Describes one scenario error: its position, cause, expected value and fix. */
+
 import { compareText } from '../../../engine/core/index.ts';
 import { type ProblemCode, problemCodes } from './codes.ts';
+import { printable } from './saved-text.ts';
 
 /** A named input text: a file or a command-line override. */
 export interface Source {
@@ -215,3 +217,8 @@ export function renderProblem(problem: Problem): string {
 }
 
 export { problemCodes };
+
+/** The problems as a terminal may show them. */
+export function problemTexts(problems: readonly Problem[]): string[] {
+  return problems.map((problem) => printable(renderProblem(problem)));
+}

@@ -1,10 +1,11 @@
 /** Prepares the sides of a gate when the benchmark itself is what changes. */
 
+import { InvalidScenario } from '../../host/invalid-scenario.ts';
 import type { Messages } from '../../host/messages.ts';
 import { hasBenchmark } from '../../questions/gate/cluster/cluster.ts';
 import { plainScenario } from '../../questions/gate/layers.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
-import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
+import { problemTexts } from '../../scenario/syntax/problem.ts';
 import type { Benchmarks } from '../benchmark/compose.ts';
 import type { Side } from './sides.ts';
 
@@ -20,7 +21,7 @@ export function isBenchmarkSide(side: Side): boolean {
 export function onCluster(side: Side, path: string, benchmarks: Benchmarks, io: Messages): Side {
   if (side.kind !== 'scenario' || (toolOf(side.text) === null && !benchmarks.hasFlags)) return side;
   const composed = benchmarks.compose(side, path);
-  if (composed.problems.length > 0) throw new InvalidScenario(composed.problems);
+  if (composed.problems.length > 0) throw new InvalidScenario(problemTexts(composed.problems));
   io.err(benchmarks.takeAssumptions());
   return { ...composed, kind: 'scenario' };
 }

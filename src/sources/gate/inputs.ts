@@ -3,17 +3,16 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert } from '../../../engine/core/index.ts';
-import type {
-  ClusterSelection,
-  GateInputs,
-  GateSide,
-  ScenarioSide,
+import { InvalidScenario } from '../../host/invalid-scenario.ts';
+import {
+  type ClusterSelection,
+  type GateInputs,
+  type GateSide,
+  type ScenarioSide,
+  sideError,
 } from '../../questions/gate/inputs.ts';
-import { sideError } from '../../questions/gate/inputs.ts';
 import type { RepositoryChange } from '../../questions/gate/repository-change.ts';
-import type { ReportFlags } from '../../questions/gate/text/reports.ts';
-import { reportFiles } from '../../questions/gate/text/reports.ts';
-import { InvalidScenario } from '../../scenario/syntax/invalid-scenario.ts';
+import { type ReportFlags, reportFiles } from '../../questions/gate/text/reports.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
 import { checkReportFiles } from '../../store/gate-files.ts';
 import { storedScenario } from '../../store/read-results.ts';
@@ -24,8 +23,7 @@ import { render } from '../rendering/render.ts';
 import { repositoryOn } from '../repository/files/disk.ts';
 import type { RenderToolOptions } from '../repository/render/tools.ts';
 import { isBenchmarkSide, onCluster } from './benchmark-sides.ts';
-import type { ManifestSide, Side, SideIo } from './sides.ts';
-import { readSide, readSideAt } from './sides.ts';
+import { type ManifestSide, readSide, readSideAt, type Side, type SideIo } from './sides.ts';
 
 export interface InputFlags extends RenderToolOptions, ReportFlags {
   readonly baseline: readonly string[];

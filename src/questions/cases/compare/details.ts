@@ -5,7 +5,7 @@ import type { Estimate } from '../../../analyze/statistics/estimate.ts';
 import type { PairedComparison } from '../../../analyze/statistics/paired.ts';
 import {
   comparedName,
-  type GateResult,
+  type GateOutcome,
   parseSelectorOrNull,
 } from '../../../analyze/verdicts/compare.ts';
 import { clientMetrics } from '../../../analyze/verdicts/metric-changes.ts';
@@ -123,7 +123,7 @@ export function comparisonFiles({ metrics, stages }: ComparisonFindings): CsvFil
   return [csvFile(stageComparisonTable, () => stages), csvFile(comparisonTable, () => metrics)];
 }
 
-function gateSection(gates: readonly GateResult[]): Section {
+function gateSection(gates: readonly GateOutcome[]): Section {
   const rows = gates.map(({ verdict, gate, before, after, difference, unit, note }) => {
     const change = difference === null || !before ? null : difference.mean / before;
     return [

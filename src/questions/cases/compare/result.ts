@@ -2,7 +2,7 @@
 
 import type { SideNotes } from '../../../analyze/notes/side-notes.ts';
 import type { AskedChange } from '../../../analyze/verdicts/asked-changes.ts';
-import type { GateResult } from '../../../analyze/verdicts/compare.ts';
+import type { GateOutcome } from '../../../analyze/verdicts/compare.ts';
 import type { Change } from '../../../analyze/verdicts/judge-sides.ts';
 import type { StepChange } from '../../../analyze/verdicts/step-changes.ts';
 import { jsonText } from '../../../output/json.ts';
@@ -24,7 +24,7 @@ export interface ComparisonFindings {
   readonly first: string;
   readonly metrics: readonly MetricComparisonRow[];
   readonly stages: readonly StageComparisonRow[];
-  readonly gates: readonly GateResult[];
+  readonly gates: readonly GateOutcome[];
   /** Explanations that apply to the whole comparison. */
   readonly notes: readonly string[];
   /** The notes of both sides, for each setting and point. */

@@ -17,7 +17,7 @@ import {
   compareStages,
   evaluateGate,
   type Gate,
-  type GateResult,
+  type GateOutcome,
   type MetricComparison,
   pairBySeed,
   type RunPair,
@@ -133,7 +133,7 @@ function judged(
 }
 
 /** Lost work has no latency, so it fails beside the gates that the user wrote. */
-function lossGate({ name, limit, verdict, before, after, unit, note }: WorkChange): GateResult {
+function lossGate({ name, limit, verdict, before, after, unit, note }: WorkChange): GateOutcome {
   const gate: Gate = {
     text: `${name} ${limit}`,
     metric: WORK_METRIC,
@@ -237,11 +237,11 @@ async function underConstants(
 
 /** Makes a gate inconclusive if sampled constants reverse it, and names the deciding constant. */
 async function gateUnderConstants(
-  result: GateResult,
+  result: GateOutcome,
   { sides }: CommonPoint,
   { constants, pairs }: Sampled,
   study: Study,
-): Promise<GateResult> {
+): Promise<GateOutcome> {
   const { gate, verdict } = result;
   if (verdict !== 'pass' && verdict !== 'fail') return result;
   const opposite = verdict === 'pass' ? 'fail' : 'pass';

@@ -1,15 +1,16 @@
 /** Finds the axes of a sweep that change no figure at all. */
-import { groupsBy } from '../../../engine/core/index.ts';
+import { groupsBy } from '../../engine/core/index.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
 
-type AreSame = (a: PointResults, b: PointResults) => boolean;
+type AreSame = (a: PointSummary, b: PointSummary) => boolean;
 
-function haveSameEvents(a: PointResults, b: PointResults): boolean {
+function haveSameEvents(a: PointSummary, b: PointSummary): boolean {
   return a.runs.slice(0, b.runs.length).every(({ digest }, i) => digest === b.runs[i].digest);
 }
 
 /** Equal events give equal figures. A limit that is never reached still changes the headroom. */
-function haveSameResult(a: PointResults, b: PointResults): boolean {
-  const verdictsOf = ({ thresholds }: PointResults): string =>
+function haveSameResult(a: PointSummary, b: PointSummary): boolean {
+  const verdictsOf = ({ thresholds }: PointSummary): string =>
     thresholds.map(({ verdict }) => verdict).join();
   return (
     haveSameEvents(a, b) &&
@@ -19,8 +20,8 @@ function haveSameResult(a: PointResults, b: PointResults): boolean {
 }
 
 /** The axes for which the points that differ only in that axis are the same. */
-function axesWith(points: readonly PointResults[], areSame: AreSame): string[] {
-  const areAllSame = ([first, ...others]: readonly PointResults[]): boolean =>
+function axesWith(points: readonly PointSummary[], areSame: AreSame): string[] {
+  const areAllSame = ([first, ...others]: readonly PointSummary[]): boolean =>
     others.every((other) => areSame(first, other));
   const axes = [...new Set(points.flatMap((point) => Object.keys(point.axes)))];
   const varied = axes.filter((axis) => new Set(points.map((one) => one.axes[axis])).size > 1);
@@ -34,11 +35,11 @@ function axesWith(points: readonly PointResults[], areSame: AreSame): string[] {
   });
 }
 
-export function idleAxes(points: readonly PointResults[]): string[] {
+export function idleAxes(points: readonly PointSummary[]): string[] {
   return axesWith(points, haveSameResult);
 }
 
 /** The idle axes, and those that change only the headroom. */
-export function axesWithSameEvents(points: readonly PointResults[]): string[] {
+export function axesWithSameEvents(points: readonly PointSummary[]): string[] {
   return axesWith(points, haveSameEvents);
 }
