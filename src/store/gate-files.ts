@@ -8,11 +8,9 @@ import { writeFilesAtomically } from '../host/files.ts';
 import { UserError } from '../host/user-error.ts';
 import { refuseIfLocked } from './directory-lock.ts';
 import { readManifestListing } from './listed-files.ts';
-import type { OutputKind } from './replaceable.ts';
-import { checkReplaceable, reasonToKeep, writeStudyFile } from './replaceable.ts';
+import { checkReplaceable, type OutputKind, reasonToKeep, writeStudyFile } from './replaceable.ts';
 import { removeResults, writeResults } from './result-directory.ts';
-import type { Volatile } from './result-files.ts';
-import { MINIMAL_FILES, outputFiles } from './result-files.ts';
+import { MINIMAL_FILES, outputFiles, type Volatile } from './result-files.ts';
 import type { ResultSet } from './result-set.ts';
 import { storeAnswer } from './stored-answer.ts';
 

@@ -2,8 +2,7 @@
 
 import { parseSelector } from '../../../engine/metrics/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/result.ts';
-import { allRecorded } from '../../run/result.ts';
+import { allRecorded, type RunResult } from '../../run/result.ts';
 import { REQUEST_METRIC } from '../runs/outcome.ts';
 import type { Cause } from './cause.ts';
 import { causesOfEvidence } from './limits/wait-causes.ts';

@@ -6,8 +6,11 @@ import {
   type RealSetting,
   type Remedy,
 } from '../../../spec/limits/index.ts';
-import type { ChangedSetting, Scenario } from '../../../spec/scenario/index.ts';
-import { distributionFacts } from '../../../spec/scenario/index.ts';
+import {
+  type ChangedSetting,
+  distributionFacts,
+  type Scenario,
+} from '../../../spec/scenario/index.ts';
 import { SHORTER_LEASE } from './faults/failover.ts';
 import { canFollow, installed } from './limits/installation.ts';
 

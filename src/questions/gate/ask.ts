@@ -6,8 +6,7 @@ import {
   withTolerances,
 } from '../../analyze/verdicts/tolerances.ts';
 import { UserError } from '../../host/user-error.ts';
-import type { JudgedChanges } from './account.ts';
-import { withOmissions } from './account.ts';
+import { type JudgedChanges, withOmissions } from './account.ts';
 import { addedOfSides } from './added-figures.ts';
 import { judgeClusters, type SelectionFlags } from './clusters.ts';
 import { lacksLoad } from './exercises/standard.ts';

@@ -3,10 +3,15 @@
 import { groupBy } from '../../../engine/core/index.ts';
 import { at, textOf } from '../../import/text/json.ts';
 import { listed } from '../../import/text/listed.ts';
-import type { JudgedChanges } from './account.ts';
-import { accounted, type JudgedCluster } from './account.ts';
-import type { GateInputs, GateSide, GivenLayer, GivenVersion } from './inputs.ts';
-import { requireTools, sideError } from './inputs.ts';
+import { accounted, type JudgedChanges, type JudgedCluster } from './account.ts';
+import {
+  type GateInputs,
+  type GateSide,
+  type GivenLayer,
+  type GivenVersion,
+  requireTools,
+  sideError,
+} from './inputs.ts';
 import { type ChangeOptions, judgeProposal } from './judge/judge.ts';
 import { type ClusterFlags, plainScenario, proposalOfCluster } from './layers.ts';
 import type { ClusterChange, RepositoryChange } from './repository-change.ts';

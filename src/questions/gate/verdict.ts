@@ -1,18 +1,16 @@
 /** The verdict of a gate, and what prevents a pass whatever its checks find. */
 
-import type { ExitStatus } from '../../analyze/verdicts/thresholds.ts';
-import { exitStatusOf } from '../../analyze/verdicts/thresholds.ts';
+import { type ExitStatus, exitStatusOf } from '../../analyze/verdicts/thresholds.ts';
 import { isGood } from '../../output/diagnosis/check-rows.ts';
-import type {
-  ChangeResult,
-  ClusterResult,
-  GateResult,
-  JudgedChange,
-  ReportedOmission,
+import {
+  type ChangeResult,
+  type ClusterResult,
+  decidingChecks,
+  type GateResult,
+  type JudgedChange,
+  type ReportedOmission,
 } from './result.ts';
-import { decidingChecks } from './result.ts';
-import type { GateCheck } from './text/checks.ts';
-import { gateChecks, objectionsIn } from './text/checks.ts';
+import { type GateCheck, gateChecks, objectionsIn } from './text/checks.ts';
 import { placeText } from './text/file-states.ts';
 
 /** What a real cluster refuses, or is harmed by without any run. */

@@ -4,8 +4,7 @@ import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { hasMisses } from '../../analyze/causes/effects.ts';
 import { verdictOf } from '../../analyze/verdicts/objections.ts';
 import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
-import type { Details } from '../../output/answer.ts';
-import { type Answer, paragraphs, span, withFact } from '../../output/answer.ts';
+import { type Answer, type Details, paragraphs, span, withFact } from '../../output/answer.ts';
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { causeText } from '../../output/diagnosis/cause-text.ts';
 import {

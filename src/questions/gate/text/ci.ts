@@ -9,8 +9,13 @@ import { inWindow } from '../../../output/figures.ts';
 import { markdownText } from '../../../output/render/markdown.ts';
 import { xml } from '../../../output/render/xml.ts';
 import { checkAnswer } from '../answer.ts';
-import type { Checked, CheckReport, GateResult, ReportedOmission } from '../result.ts';
-import { decidingChecks } from '../result.ts';
+import {
+  type Checked,
+  type CheckReport,
+  decidingChecks,
+  type GateResult,
+  type ReportedOmission,
+} from '../result.ts';
 import { type Case, casesOf } from './cases.ts';
 import { placeText } from './file-states.ts';
 

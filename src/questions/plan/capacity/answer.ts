@@ -1,11 +1,11 @@
 /** The answer of `wavetank capacity`: the plan, and what happens beyond it. */
 
 import { isNodeCount } from '../../../analyze/cluster/node-count.ts';
-import type { Details } from '../../../output/answer.ts';
 import {
   type Answer,
   abridged,
   type Block,
+  type Details,
   ledBy,
   paragraphs,
   section,
@@ -14,8 +14,7 @@ import {
 } from '../../../output/answer.ts';
 import { resourceText, thresholdText } from '../../../output/answer-lines.ts';
 import { grouped } from '../../../output/cluster-lines.ts';
-import type { AddedFigures } from '../../../output/diagnosis/added-figures.ts';
-import { withAddedFigures } from '../../../output/diagnosis/added-figures.ts';
+import { type AddedFigures, withAddedFigures } from '../../../output/diagnosis/added-figures.ts';
 import { SCREEN_NOTES } from '../../../output/diagnosis/note-text.ts';
 import { assignmentsText } from '../../../output/diagnosis/remedy-text.ts';
 import { survivalText } from '../../../output/drills/impact-text.ts';
@@ -24,15 +23,14 @@ import type { Picture } from '../../../output/html/picture.ts';
 import { blocksOf } from '../../../output/render/views.ts';
 import { storeWarning } from '../../../output/store-text.ts';
 import { GROW_PATH } from '../../../scenario/kubernetes/grow.ts';
-import type { PlanNote } from '../cautions.ts';
-import { warning } from '../cautions.ts';
+import { type PlanNote, warning } from '../cautions.ts';
 import { frontierPicture } from '../pictures/frontier.ts';
 import { growthPictures } from '../pictures/growth.ts';
 import { contentsParts } from '../text/contents.ts';
 import { drillParagraphs, withOutages } from '../text/drills.ts';
 import { adviceLines, assumedParts } from '../text/headroom.ts';
-import type { AnswerOrigin } from '../text/plan-text.ts';
 import {
+  type AnswerOrigin,
   amountText,
   detail,
   diagnosisText,
@@ -46,8 +44,12 @@ import {
   tierText,
 } from '../text/plan-text.ts';
 import { cronParts, piledUpAnswer } from '../text/store.ts';
-import type { CapacityResult, FoundCapacity, SearchedCapacity } from './result.ts';
-import { runsOf } from './result.ts';
+import {
+  type CapacityResult,
+  type FoundCapacity,
+  runsOf,
+  type SearchedCapacity,
+} from './result.ts';
 import { capacitySections, growthOf } from './text/details.ts';
 import { beyondLimit, ladderTable } from './text/ladder.ts';
 import { withRecoveryLimit } from './text/recovery.ts';

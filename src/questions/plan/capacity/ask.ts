@@ -38,8 +38,7 @@ import { growsCluster, type Question } from './question.ts';
 import { recoveryLimit } from './recovery-limit.ts';
 import type { CapacityResult, EstimatedCapacity, FoundCapacity } from './result.ts';
 import { searchLimit, undecidedOf } from './search.ts';
-import type { CapacitySearch } from './searched.ts';
-import { searchedCapacity } from './searched.ts';
+import { type CapacitySearch, searchedCapacity } from './searched.ts';
 import { refuseUntestedSearch } from './varied-field.ts';
 
 /** A simulated scenario and its values of the varied parameters. */

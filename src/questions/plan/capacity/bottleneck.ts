@@ -2,8 +2,11 @@
 
 import type { LimitCause } from '../../../analyze/causes/cause.ts';
 import { type LimitKind, WINDOW_LIMITS } from '../../../analyze/causes/limits/limits.ts';
-import type { Headroom, HeadroomKind } from '../../../analyze/verdicts/headroom.ts';
-import { bottlenecksOf } from '../../../analyze/verdicts/headroom.ts';
+import {
+  bottlenecksOf,
+  type Headroom,
+  type HeadroomKind,
+} from '../../../analyze/verdicts/headroom.ts';
 import type { Judged } from '../../../assess/judge.ts';
 import type { Searched } from './interval.ts';
 import type { CapacityRow, FailingValue } from './result.ts';

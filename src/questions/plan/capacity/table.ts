@@ -1,8 +1,7 @@
 /** capacity.csv: the capacity at each value of the second parameter, with both of its intervals. */
 
 import { column, type ResultTable } from '../../../output/csv.ts';
-import type { CsvFile } from '../../../output/csv-files.ts';
-import { csvFile } from '../../../output/csv-files.ts';
+import { type CsvFile, csvFile } from '../../../output/csv-files.ts';
 import type { CapacityRow, FoundCapacity } from './result.ts';
 
 const capacityTable: ResultTable<CapacityRow> = {

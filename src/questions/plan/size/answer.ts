@@ -1,8 +1,8 @@
 /** The answer of `wavetank size` for all node counts. Several have one row each. */
 
-import type { Details } from '../../../output/answer.ts';
 import {
   type Answer,
+  type Details,
   ledBy,
   paragraphs,
   right,
@@ -11,20 +11,18 @@ import {
   span,
   table,
 } from '../../../output/answer.ts';
-import type { AddedFigures } from '../../../output/diagnosis/added-figures.ts';
-import { withAddedFigures } from '../../../output/diagnosis/added-figures.ts';
+import { type AddedFigures, withAddedFigures } from '../../../output/diagnosis/added-figures.ts';
 import { conditionParagraphs } from '../../../output/diagnosis/condition-text.ts';
 import type { Picture } from '../../../output/html/picture.ts';
-import type { PlanNote } from '../cautions.ts';
-import { remark } from '../cautions.ts';
+import { type PlanNote, remark } from '../cautions.ts';
 import { causeBars } from '../pictures/cause-bars.ts';
 import { growthPictures } from '../pictures/growth.ts';
 import { useBars } from '../pictures/use-bars.ts';
 import { contentsParts } from '../text/contents.ts';
 import { drillParagraphs, withOutages } from '../text/drills.ts';
 import { adviceLines, assumedParts, roomLines, tightTexts } from '../text/headroom.ts';
-import type { AnswerOrigin } from '../text/plan-text.ts';
 import {
+  type AnswerOrigin,
   numberText,
   planNotes,
   providerName,

@@ -6,10 +6,12 @@ import { conditionResults } from '../../../analyze/causes/conditions.ts';
 import { nodeCount } from '../../../analyze/cluster/node-count.ts';
 import { drillsOf } from '../../../analyze/drills/drills.ts';
 import { addedFigures } from '../../../analyze/figures/added-figures.ts';
-import type { HeadroomKind } from '../../../analyze/verdicts/headroom.ts';
-import { bottlenecksOf, headroomOf } from '../../../analyze/verdicts/headroom.ts';
-import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
-import { missingPods } from '../../../analyze/verdicts/point-verdict.ts';
+import {
+  bottlenecksOf,
+  type HeadroomKind,
+  headroomOf,
+} from '../../../analyze/verdicts/headroom.ts';
+import { type CapacityVerdict, missingPods } from '../../../analyze/verdicts/point-verdict.ts';
 import { isMiss } from '../../../analyze/verdicts/verdict-order.ts';
 import { withSlowerCpusTried } from '../../../assess/conditions/slower-cpus.ts';
 import { assessedOf, type Judged, measureOnce } from '../../../assess/judge.ts';
@@ -24,10 +26,8 @@ import { withoutQuotas } from '../demand/estimate.ts';
 import { atTopOfForecast, forecastOf } from '../demand/forecast.ts';
 import { demandAt, type ScaleModel, scaledFrom } from '../demand/scale-model.ts';
 import { diskOf, diskShare } from '../limits/disk.ts';
-import type { GrowthCurve } from '../limits/growth.ts';
-import { GrowthModel } from '../limits/growth.ts';
-import type { ConfiguredLimit } from '../limits/limits.ts';
-import { holds, isExceeded } from '../limits/limits.ts';
+import { type GrowthCurve, GrowthModel } from '../limits/growth.ts';
+import { type ConfiguredLimit, holds, isExceeded } from '../limits/limits.ts';
 import { GIB, OS_GIB } from '../limits/margin.ts';
 import { storeOn } from '../limits/store.ts';
 import { declineLines } from '../text/declined.ts';

@@ -20,8 +20,7 @@ import { limitsOn } from '../limits/growth.ts';
 import type { PlanLimit } from '../limits/limits.ts';
 import { planTier } from '../limits/managed.ts';
 import { atProvider } from '../providers/provider.ts';
-import type { Basis } from './basis.ts';
-import { candidateFor, tierOf } from './basis.ts';
+import { type Basis, candidateFor, tierOf } from './basis.ts';
 import { type SizeOptions, scenarioOn } from './question.ts';
 import { type Candidate, revised } from './revise.ts';
 

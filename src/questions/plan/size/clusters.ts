@@ -1,10 +1,8 @@
 /** The clusters that `size` is asked for: a file at several sizes, or a production profile. */
 
 import type { ReadScenario } from '../../../assess/study.ts';
-import type { PodCount } from './pod-count.ts';
-import { nodesFor, withPods } from './pod-count.ts';
-import type { Profile } from './profiles.ts';
-import { profileSettings } from './profiles.ts';
+import { nodesFor, type PodCount, withPods } from './pod-count.ts';
+import { type Profile, profileSettings } from './profiles.ts';
 import { grownTo } from './question.ts';
 
 export interface SizeChoice {

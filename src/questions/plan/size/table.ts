@@ -2,8 +2,7 @@
 
 import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
 import { column, type ResultTable } from '../../../output/csv.ts';
-import type { CsvFile } from '../../../output/csv-files.ts';
-import { csvFile } from '../../../output/csv-files.ts';
+import { type CsvFile, csvFile } from '../../../output/csv-files.ts';
 import type { SizeResult, SizeRow } from './result.ts';
 
 export const THRESHOLDS_WORD: Readonly<Record<CapacityVerdict, string>> = {

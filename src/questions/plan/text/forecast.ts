@@ -1,7 +1,6 @@
 /** Tabulates the use of the control-plane components. */
 
-import type { Block } from '../../../output/answer.ts';
-import { lines, right, table } from '../../../output/answer.ts';
+import { type Block, lines, right, table } from '../../../output/answer.ts';
 import { formatCores } from '../../../output/cluster-lines.ts';
 import { formatBytes } from '../../../output/format.ts';
 import type { ComponentForecast, ForecastRange } from '../demand/forecast.ts';

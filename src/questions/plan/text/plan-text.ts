@@ -7,9 +7,9 @@ import { remediesOf } from '../../../analyze/causes/remedy-order.ts';
 import { RECOVERY_SECONDS_MAX } from '../../../analyze/drills/drills.ts';
 import type { Failover } from '../../../analyze/drills/failover.ts';
 import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
-import type { Details } from '../../../output/answer.ts';
 import {
   type AnswerNote,
+  type Details,
   ledBy,
   type Paragraphs,
   paragraphs,
@@ -24,14 +24,12 @@ import { changeText, flagsText, followUpTexts } from '../../../output/diagnosis/
 import { failoverText } from '../../../output/drills/impact-text.ts';
 import { counted, formatBytes } from '../../../output/format.ts';
 import { ORDINARY_CPU_SPEED } from '../../../scenario/fields/cpu-speed.ts';
-import type { PlanNote } from '../cautions.ts';
-import { distinctNotes } from '../cautions.ts';
+import { distinctNotes, type PlanNote } from '../cautions.ts';
 import { ESTIMATE_ERROR } from '../demand/error.ts';
 import { FLEET_COVERAGE } from '../limits/fleet-margin.ts';
 import type { ConfiguredLimit, PlanLimit } from '../limits/limits.ts';
 import type { ManagedPlan } from '../limits/managed.ts';
-import type { MarginSummary } from '../limits/margin.ts';
-import { GIB, MEASURED_ERROR, MODEL_ERROR } from '../limits/margin.ts';
+import { GIB, type MarginSummary, MEASURED_ERROR, MODEL_ERROR } from '../limits/margin.ts';
 import type { HostLoad } from '../limits/peak.ts';
 import type { HostSize } from '../size/hosts.ts';
 

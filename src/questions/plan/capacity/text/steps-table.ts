@@ -14,8 +14,7 @@ import { REJECTED_CALLS } from '../../../../scenario/short-names/faults.ts';
 import type { PlanLimit } from '../../limits/limits.ts';
 import { amountText, firstRemedy, settingText } from '../../text/plan-text.ts';
 import { P99_PREFIX } from '../question.ts';
-import type { CapacityRow, CapacityStep, FoundCapacity } from '../result.ts';
-import { runsOf } from '../result.ts';
+import { type CapacityRow, type CapacityStep, type FoundCapacity, runsOf } from '../result.ts';
 
 interface Row {
   readonly value: string;

@@ -18,8 +18,7 @@ import {
   providerName,
 } from '../../text/plan-text.ts';
 import { runtimeAdvice, runtimeText } from '../../text/runtime.ts';
-import type { SizeResult } from '../result.ts';
-import { failsAsWritten } from '../result.ts';
+import { failsAsWritten, type SizeResult } from '../result.ts';
 
 /** The limit of the largest offer that the cluster exceeds. */
 function exceededText({ size, plan }: SizeResult): string {

@@ -23,8 +23,7 @@ import { survivalText } from '../../../../output/drills/impact-text.ts';
 import { formatBytes } from '../../../../output/format.ts';
 import { storeWarning } from '../../../../output/store-text.ts';
 import { ORDINARY_CPU_SPEED } from '../../../../scenario/fields/cpu-speed.ts';
-import type { PlanNote } from '../../cautions.ts';
-import { warning, when } from '../../cautions.ts';
+import { type PlanNote, warning, when } from '../../cautions.ts';
 import { GIB, OS_GIB } from '../../limits/margin.ts';
 import { contentsParts } from '../../text/contents.ts';
 import { drillParagraphs, withOutages } from '../../text/drills.ts';
@@ -46,8 +45,7 @@ import {
   tierText,
 } from '../../text/plan-text.ts';
 import { cronParts, piledUpAnswer } from '../../text/store.ts';
-import type { SizePlan } from '../result.ts';
-import { failsAsWritten, type SizeResult } from '../result.ts';
+import { failsAsWritten, type SizePlan, type SizeResult } from '../result.ts';
 import { failureLines, tryLines } from './failure.ts';
 
 function subjectOf({ cluster, profile, name }: SizeResult): string {
