@@ -10,7 +10,7 @@ import { etcdGuidance } from './design-notes.ts';
 import { assumedStalls, loadedDisks, slowCompaction, slowDisks } from './disk-notes.ts';
 import { fanOut } from './fan-out-note.ts';
 import { lostData, maintenanceScript, restoreIndex } from './maintenance-notes.ts';
-import type { Finding, Note, NotedPoint, NoteScope, Remark } from './note.ts';
+import type { Finding, FoundNote, Note, NotedPoint, NoteScope } from './note.ts';
 import { managedPaths, unevenWatches } from './path-notes.ts';
 import { patientClients } from './patient-clients.ts';
 import {
@@ -38,8 +38,8 @@ interface NoteReach {
 
 interface NoteKind {
   /** Finds it without a run, so that a plan has it too. */
-  readonly ofScenario?: (scenario: Scenario) => Remark[];
-  readonly ofRuns?: (point: NotedPoint) => Remark[];
+  readonly ofScenario?: (scenario: Scenario) => FoundNote[];
+  readonly ofRuns?: (point: NotedPoint) => FoundNote[];
   readonly reach?: NoteReach;
 }
 
@@ -171,7 +171,7 @@ const RANKED = (['file', 'run', 'model'] as const).flatMap((scope) =>
   Object.entries<NoteKind>(NOTES[scope]).map(([code, kind]) => ({ code, scope, ...kind })),
 );
 
-function findingsOf(point: number, find: (kind: NoteKind) => Remark[] | undefined): Finding[] {
+function findingsOf(point: number, find: (kind: NoteKind) => FoundNote[] | undefined): Finding[] {
   return RANKED.flatMap(({ code, ...kind }) =>
     (find(kind) ?? []).map((remark) => ({
       code,

@@ -6,7 +6,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import { memberDisks } from '../../scenario/resolve/disks.ts';
 import { ELECTION_TO_RTT } from '../cluster/timers.ts';
 import { diskFrom } from '../figures/disk-use.ts';
-import type { NotedPoint, Remark } from './note.ts';
+import type { FoundNote, NotedPoint } from './note.ts';
 
 /** From this round trip on, the network is most of the time of a read. */
 const DISTANT_NS = 10 * NS_PER_MS;
@@ -14,7 +14,7 @@ const SLOWER_FACTOR = 3;
 
 const inMs = (ns: number): string => `${Math.ceil(Number((ns / NS_PER_MS).toPrecision(2)))} ms`;
 
-function timerGuidance({ etcd }: Scenario, rttNs: number): Remark[] {
+function timerGuidance({ etcd }: Scenario, rttNs: number): FoundNote[] {
   const wantedNs = ELECTION_TO_RTT * rttNs;
   const isEnough = etcd.electionTimeoutNs >= wantedNs;
   if (isEnough && rttNs < DISTANT_NS) return [];
@@ -26,7 +26,7 @@ function timerGuidance({ etcd }: Scenario, rttNs: number): Remark[] {
   return [{ subject: 'timers', message, hint }];
 }
 
-function quorumGuidance({ etcd, hosts }: Scenario): Remark[] {
+function quorumGuidance({ etcd, hosts }: Scenario): FoundNote[] {
   const voters = etcd.members.filter(({ learner }) => !learner);
   const zones = voters.map(({ host }) => hosts.find(({ name }) => name === host)?.zone ?? '');
   const [largest, other] = groupsBy(zones, (zone) => zone).sort((a, b) => b.length - a.length);
@@ -40,7 +40,7 @@ function quorumGuidance({ etcd, hosts }: Scenario): Remark[] {
   return [{ subject: 'quorum', message, hint: 'Use an odd number.' }];
 }
 
-function slowMemberGuidance(scenario: Scenario): Remark[] {
+function slowMemberGuidance(scenario: Scenario): FoundNote[] {
   const seconds = memberDisks(scenario, 'walDisk').map((disk) => diskFrom(disk).fsyncSeconds);
   const slow = seconds.filter((one) => one > SLOWER_FACTOR * Math.min(...seconds));
   if (slow.length === 0 || 2 * slow.length >= seconds.length) return [];
@@ -50,7 +50,7 @@ function slowMemberGuidance(scenario: Scenario): Remark[] {
   return [{ subject: 'disks', message, hint }];
 }
 
-function readGuidance({ workload, faults }: Scenario, rttNs: number): Remark[] {
+function readGuidance({ workload, faults }: Scenario, rttNs: number): FoundNote[] {
   const reads = workload.some((one) => one.op === 'range' && one.consistency === 'linearizable');
   const isDelayed = faults.some(({ action }) => action.kind === 'delay');
   if (!reads || (!isDelayed && rttNs < DISTANT_NS)) return [];
@@ -59,7 +59,7 @@ function readGuidance({ workload, faults }: Scenario, rttNs: number): Remark[] {
   return [{ subject: 'reads', message, hint }];
 }
 
-export function etcdGuidance({ scenario }: Pick<NotedPoint, 'scenario'>): Remark[] {
+export function etcdGuidance({ scenario }: Pick<NotedPoint, 'scenario'>): FoundNote[] {
   if (scenario.etcd.members.length === 1) return [];
   const rttNs = memberRttNs(scenario);
   return [

@@ -13,7 +13,7 @@ import { latencyBasisOf } from '../../scenario/resolve/latency-basis.ts';
 import type { DiskProfile } from '../../scenario/schema/value-types.ts';
 import type { PointSummary } from '../causes/diagnosis.ts';
 import { compactionIsThrottled } from '../verdicts/compaction.ts';
-import type { NotedPoint, Remark } from './note.ts';
+import type { FoundNote, NotedPoint } from './note.ts';
 import { short } from './run-notes.ts';
 
 const inMs = (ns: number): string => `${Number((ns / 1e6).toPrecision(3))} ms`;
@@ -26,7 +26,7 @@ function slowHint(disk: DiskScenario): string {
 }
 
 /** A screen has room for one note, so this one also says how the measurement was read. */
-export function slowDisks({ scenario, profiles }: NotedPoint): Remark[] {
+export function slowDisks({ scenario, profiles }: NotedPoint): FoundNote[] {
   return memberDisks(scenario, 'walDisk').flatMap((disk) => {
     const { fsync, fsyncKind, profile } = disk;
     const body = fsync.kind === 'mixture' ? fsync.body : fsync;
@@ -68,7 +68,7 @@ function namedDisks({ scenario, profiles }: NotedPoint) {
     });
 }
 
-export function loadedDisks(at: NotedPoint): Remark[] {
+export function loadedDisks(at: NotedPoint): FoundNote[] {
   const fsyncs = fsyncsPerSecond(at.summary);
   const contended = countOf(at.summary, CONTENDED_METRIC);
   const waits = contended > 0 ? `; ${contended} syncs would have queued` : '';
@@ -89,7 +89,7 @@ export function loadedDisks(at: NotedPoint): Remark[] {
   });
 }
 
-export function assumedStalls(at: NotedPoint): Remark[] {
+export function assumedStalls(at: NotedPoint): FoundNote[] {
   return namedDisks(at).flatMap(({ disk, profile, name }) => {
     const assumed = assumptionsOf(disk, profile);
     if (assumed === null) return [];
@@ -141,7 +141,7 @@ function countOf(summary: PointSummary, name: string): number {
 }
 
 /** A run may underestimate a compaction that the disk makes slow. */
-export function slowCompaction({ summary, scenario, runs: [run] }: NotedPoint): Remark[] {
+export function slowCompaction({ summary, scenario, runs: [run] }: NotedPoint): FoundNote[] {
   const load = run?.diskLoad;
   if (load === undefined || scenario.kubernetes === null) return [];
   if (!compactionIsThrottled(scenario, run, summary)) return [];

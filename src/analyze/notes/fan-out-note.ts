@@ -1,10 +1,10 @@
 /** Says when an API server sends as many watch events as real ones did when they slowed down. */
-import type { NotedPoint, Remark } from './note.ts';
+import type { FoundNote, NotedPoint } from './note.ts';
 
 /** Two measured clusters slowed at about twice this rate (validation/load-test/README.md). */
 const EVENTS_PER_SECOND_MAX = 100_000;
 
-export function fanOut({ summary: { metrics }, scenario }: NotedPoint): Remark[] {
+export function fanOut({ summary: { metrics }, scenario }: NotedPoint): FoundNote[] {
   const apiServer = scenario.kubernetes?.apiServer;
   // The cost of contention profiling is fitted to such a rate, and has its own note.
   if (apiServer === undefined || apiServer.profilesContention) return [];

@@ -38,7 +38,7 @@ export interface Finding extends Omit<Note, 'scope' | 'rank' | 'points'> {
 }
 
 /** What a row of all-notes.ts finds. It has no subject, hint or weight by default. */
-export type Remark = Pick<Finding, 'message'> & Partial<Omit<Finding, 'code' | 'point'>>;
+export type FoundNote = Pick<Finding, 'message'> & Partial<Omit<Finding, 'code' | 'point'>>;
 
 /** A point with its runs. */
 export interface NotedPoint {

@@ -1,12 +1,12 @@
 /** Notes on how clients are spread over the API servers, and on who owns their paths. */
 
 import { unsimulatedWatches } from '../../../models/apiserver/index.ts';
-import type { NotedPoint, Remark } from './note.ts';
+import type { FoundNote, NotedPoint } from './note.ts';
 
 /** A server with less than this part of an even share is worth a note. */
 const SHARE_MIN = 0.5;
 
-export function unevenWatches({ scenario, runs }: NotedPoint): Remark[] {
+export function unevenWatches({ scenario, runs }: NotedPoint): FoundNote[] {
   if (scenario.kubernetes === null || runs.length === 0) return [];
   const [{ apiServer }, { metrics }] = [scenario.kubernetes, runs[0]];
   const own = unsimulatedWatches(apiServer);
@@ -33,7 +33,7 @@ export function unevenWatches({ scenario, runs }: NotedPoint): Remark[] {
   return [{ message, weight: most.watches }];
 }
 
-export function managedPaths({ scenario: { kubernetes } }: NotedPoint): Remark[] {
+export function managedPaths({ scenario: { kubernetes } }: NotedPoint): FoundNote[] {
   if (kubernetes === null) return [];
   const { provider, apiServer } = kubernetes;
   const isSet = apiServer.paths !== undefined || apiServer.loadBalancer === 'virtualIP';

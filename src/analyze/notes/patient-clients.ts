@@ -3,7 +3,7 @@
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { isProfileLoad } from '../../scenario/kubernetes/pod-probe.ts';
 import type { MetricSummary } from '../figures/measured.ts';
-import type { NotedPoint, Remark } from './note.ts';
+import type { FoundNote, NotedPoint } from './note.ts';
 
 /** Real clients often give up after this long. They allow a list more time. */
 const SLOW_SECONDS = { call: 3, list: 10 };
@@ -23,7 +23,7 @@ export function patientLoads({ kubernetes }: Scenario): string[] {
   );
 }
 
-export function patientClients({ summary, scenario }: NotedPoint): Remark[] {
+export function patientClients({ summary, scenario }: NotedPoint): FoundNote[] {
   const { metrics, work = [] } = summary;
   const strained = new Set([
     ...metrics.filter(isStrained).map(({ labels }) => labels.load),

@@ -6,7 +6,7 @@ import { exceededLimits } from '../cluster/supported-limits.ts';
 import { unsettledSeries } from '../runs/warm-up.ts';
 import { UTILIZATION_HIGH } from '../verdicts/headroom.ts';
 import { MISSING_PODS_MAX } from '../verdicts/point-verdict.ts';
-import type { NotedPoint, Remark } from './note.ts';
+import type { FoundNote, NotedPoint } from './note.ts';
 
 /**
  * Mean number of waiting jobs. A disk under group commit is always busy, yet nothing queues for it:
@@ -36,7 +36,7 @@ function tightGraceText({ kubernetes }: Scenario): string {
 }
 
 /** Reports component failures without a fault. Runs with faults have a separate table. */
-export function breakdowns({ scenario, runs }: NotedPoint): Remark[] {
+export function breakdowns({ scenario, runs }: NotedPoint): FoundNote[] {
   return runs.flatMap(({ metrics: { events } }) => {
     if (scenario.faults.length > 0 || events.some(({ kind }) => kind === 'fault')) return [];
     // A node also becomes NotReady between the deletion of its instance and that of its Node.
@@ -62,7 +62,7 @@ export function breakdowns({ scenario, runs }: NotedPoint): Remark[] {
 }
 
 /** Warns about pods that were never created, because no latency metric includes them. */
-export function missingPods({ summary: { pods } }: NotedPoint): Remark[] {
+export function missingPods({ summary: { pods } }: NotedPoint): FoundNote[] {
   if (pods === undefined) return [];
   const share = pods.notCreated / (pods.created + pods.notCreated);
   if (!(share > MISSING_PODS_MAX)) return [];
@@ -82,7 +82,7 @@ export function missingPods({ summary: { pods } }: NotedPoint): Remark[] {
   ];
 }
 
-export function interrupted({ summary }: NotedPoint): Remark[] {
+export function interrupted({ summary }: NotedPoint): FoundNote[] {
   const cut = summary.runs.filter((run) => run.interrupted).length;
   if (cut === 0) return [];
   return [
@@ -94,7 +94,7 @@ export function interrupted({ summary }: NotedPoint): Remark[] {
   ];
 }
 
-export function overload({ summary }: NotedPoint): Remark[] {
+export function overload({ summary }: NotedPoint): FoundNote[] {
   return summary.overload.growing.slice(0, 1).map(({ name, jobsPerSecond }) => ({
     message:
       `Overloaded: ${name} is still growing by ${short(jobsPerSecond)} per ` +
@@ -104,7 +104,7 @@ export function overload({ summary }: NotedPoint): Remark[] {
   }));
 }
 
-export function droppedRequests({ summary }: NotedPoint): Remark[] {
+export function droppedRequests({ summary }: NotedPoint): FoundNote[] {
   const { dropped } = summary.overload;
   if (!(dropped > 0)) return [];
   const message = `Clients dropped ${dropped} requests because maxInFlight requests were already pending.`;
@@ -112,7 +112,7 @@ export function droppedRequests({ summary }: NotedPoint): Remark[] {
   return [{ message, hint, weight: dropped }];
 }
 
-export function utilization({ summary }: NotedPoint): Remark[] {
+export function utilization({ summary }: NotedPoint): FoundNote[] {
   return summary.bottlenecks.ranking
     .filter((rank) => rank.utilization.mean > UTILIZATION_HIGH && rank.queueMean >= QUEUE_MEAN_MIN)
     .map((rank) => ({
@@ -127,7 +127,7 @@ export function utilization({ summary }: NotedPoint): Remark[] {
 }
 
 /** Warns of coordinated omission: closed-loop clients send nothing during a stall. */
-export function coordinatedOmission({ summary, scenario }: NotedPoint): Remark[] {
+export function coordinatedOmission({ summary, scenario }: NotedPoint): FoundNote[] {
   const disturbed = scenario.faults.length > 0 || summary.overload.overloaded;
   if (!disturbed) return [];
   let gapNs = 0;
@@ -152,7 +152,7 @@ function isClosedLoop(load: WorkloadScenario): boolean {
 }
 
 /** Warns about latencies that had not reached steady state when measurement began. */
-export function warmUp({ scenario, runs }: NotedPoint): Remark[] {
+export function warmUp({ scenario, runs }: NotedPoint): FoundNote[] {
   return unsettledSeries(scenario, runs).map(({ series, settlesAfterNs }) => {
     const seconds = settlesAfterNs === null ? null : settlesAfterNs / NS_PER_S;
     const until = seconds === null ? 'or at any later time' : `but did ${short(seconds)} s later`;
@@ -169,7 +169,7 @@ export function warmUp({ scenario, runs }: NotedPoint): Remark[] {
   });
 }
 
-export function supportedLimits(scenario: Scenario): Remark[] {
+export function supportedLimits(scenario: Scenario): FoundNote[] {
   return exceededLimits(scenario).map(({ what, value, limit }) => ({
     subject: what,
     message: `${short(value)} ${what}: Kubernetes is tested up to ${short(limit)}${what === 'pods per node' ? ' (110, or 10 per vCPU)' : ''}.`,

@@ -2,7 +2,6 @@
 
 import { type Command, Option } from 'commander';
 import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
-import type { Study } from '../../assess/study.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { csvText } from '../../output/csv-files.ts';
 import { jsonText } from '../../output/json.ts';
@@ -11,18 +10,18 @@ import {
   capacityEstimateLine,
   capacityPictures,
 } from '../../questions/plan/capacity/answer.ts';
-import { askCapacity, type Tried } from '../../questions/plan/capacity/ask.ts';
+import { askCapacity, resultsOfTried, type Tried } from '../../questions/plan/capacity/ask.ts';
 import {
   type CapacityQuery,
   capacityQuestions,
+  endsOfRange,
   growthRange,
 } from '../../questions/plan/capacity/question.ts';
 import { capacityFile } from '../../questions/plan/capacity/table.ts';
-import { MODEL_REVISION, VERSION } from '../../run/version.ts';
+import { beforeFullRuns } from '../../questions/plan/text/declined.ts';
 import { refuseOtherGrowth } from '../../sources/files/node-count.ts';
 import { writeAnswerFiles } from '../../store/answer-files.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
-import type { ResultSet } from '../../store/result-set.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../flags/benchmarks.ts';
 import {
   ALL_FORMATS,
@@ -36,7 +35,6 @@ import {
 } from '../flags/options.ts';
 import {
   bracketPrinter,
-  estimatePrinter,
   PLAN_EXITS,
   type PlanFlags,
   planOptions,
@@ -59,19 +57,6 @@ export interface CapacityCommandOptions
   readonly tier?: string;
 }
 
-/** Collects the results of all tried values. The runs are stored, so none is simulated again. */
-async function resultsOf(
-  tried: readonly Tried[],
-  command: string,
-  study: Study,
-): Promise<ResultSet> {
-  const scenarios = tried.map(({ scenario }) => scenario);
-  const runs = await study.simulate(scenarios, 'reading the runs');
-  const points = tried.map((point, i) => ({ ...point, runs: runs[i] }));
-  const { name } = scenarios[0];
-  return { name, points, modelRevision: MODEL_REVISION, version: VERSION, command };
-}
-
 function capacityCommand(
   file: string,
   options: CapacityCommandOptions,
@@ -83,17 +68,14 @@ function capacityCommand(
     if (options.benchmarks?.nodes !== undefined && read([]).kubernetes?.grow !== undefined)
       refuseOtherGrowth([vary, options.varyAlso ?? '']);
     const questions = capacityQuestions({ ...options, vary }, read);
-    const [{ range }] = questions;
-    const ends = questions.flatMap((one) =>
-      [range.low, range.high].map((end) => one.scenarioAt(end)),
-    );
+    const ends = questions.flatMap(endsOfRange);
     printCluster(file, ends, options, io);
     const tried: Tried[] = [];
     const result = await askCapacity(questions, {
       ...planOptions(options, study),
       tier: options.tier,
       onNarrowed: bracketPrinter(io),
-      onEstimate: estimatePrinter(capacityEstimateLine, io),
+      onEstimate: (one) => io.err(beforeFullRuns(one, capacityEstimateLine)),
       onTried: (point) => tried.push(point),
     });
     const [csv, pictures] = [capacityFile(result.answers), capacityPictures(result)];
@@ -107,7 +89,7 @@ function capacityCommand(
       csv: () => csvText(csv),
     };
     return withExtras(reply, options, async ({ exportStudy }) => {
-      const set = tried.length === 0 ? null : await resultsOf(tried, command, study);
+      const set = await resultsOfTried(tried, command, study);
       return exportStudy({ answer, pictures, tables: [csv] }, set, options, io);
     });
   });

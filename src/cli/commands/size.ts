@@ -2,9 +2,9 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { ReadScenario } from '../../assess/study.ts';
-import { UserError } from '../../host/user-error.ts';
 import { jsonText } from '../../output/json.ts';
 import { growthPictures } from '../../questions/plan/pictures/growth.ts';
+import { refusal } from '../../questions/plan/refusal.ts';
 import { sizePictures, sizesAnswer } from '../../questions/plan/size/answer.ts';
 import { findSize } from '../../questions/plan/size/ask.ts';
 import {
@@ -21,6 +21,7 @@ import {
 } from '../../questions/plan/size/result.ts';
 import { sizeFile } from '../../questions/plan/size/table.ts';
 import { sizeEstimateLine } from '../../questions/plan/size/text/screen.ts';
+import { beforeFullRuns } from '../../questions/plan/text/declined.ts';
 import { initTemplate } from '../../scenario/help/template.ts';
 import { writeAnswerFiles } from '../../store/answer-files.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
@@ -34,13 +35,7 @@ import {
   withExecutor,
   withPlaces,
 } from '../flags/options.ts';
-import {
-  estimatePrinter,
-  PLAN_EXITS,
-  type PlanFlags,
-  planOptions,
-  withPlanFlags,
-} from '../flags/plans.ts';
+import { PLAN_EXITS, type PlanFlags, planOptions, withPlanFlags } from '../flags/plans.ts';
 import { scenarioReader } from '../inputs/one-scenario.ts';
 import { withExtras } from '../replies/extra-outputs.ts';
 import { studyIn, type WorkbenchOptions } from '../running/study.ts';
@@ -69,12 +64,10 @@ function refuseGivenHosts(set: readonly string[], io: CommandIo): void {
   if (given === undefined) return;
   const runs = runsInsteadOfSize(io.typed()).map(({ text }) => `\n    ${text}`);
   const toCheck = `To check these:${runs.join('')}`;
-  throw new UserError({
-    code: 'WT8041',
-    message: `size chooses the hosts and their disks, so it does not take ${given}`,
-    path: '',
-    hint: `${/^(hosts|sites)=/.test(given) ? 'Use --hosts for their number. ' : ''}${toCheck}`,
-  });
+  throw refusal(
+    `size chooses the hosts and their disks, so it does not take ${given}`,
+    `${/^(hosts|sites)=/.test(given) ? 'Use --hosts for their number. ' : ''}${toCheck}`,
+  );
 }
 
 function sizeCommand(
@@ -82,14 +75,11 @@ function sizeCommand(
   options: SizeCommandOptions,
   io: CommandIo,
 ): Promise<CommandOutcome> {
-  if (file === undefined && options.nodes === undefined && options.pods?.isPerNode !== false) {
-    throw new UserError({
-      code: 'WT8041',
-      message: 'size needs a scenario file or --nodes',
-      path: '',
-      hint: 'Use `wavetank size --nodes 200` or `wavetank size my.yaml --grow 3`.',
-    });
-  }
+  if (file === undefined && options.nodes === undefined && options.pods?.isPerNode !== false)
+    throw refusal(
+      'size needs a scenario file or --nodes',
+      'Use `wavetank size --nodes 200` or `wavetank size my.yaml --grow 3`.',
+    );
   refuseGivenHosts(options.set, io);
   return studyIn(options, io, async (study) => {
     const command = io.typed().repeated(options.set).text;
@@ -100,7 +90,7 @@ function sizeCommand(
     };
     const all: SizeResult[] = [];
     for (const read of clustersOf(file, options, io))
-      all.push(await findSize(read, plan, estimatePrinter(sizeEstimateLine, io)));
+      all.push(await findSize(read, plan, (one) => io.err(beforeFullRuns(one, sizeEstimateLine))));
     const csv = sizeFile(all);
     const files = writeAnswerFiles(options.out, csv, growthPictures(all));
     const answer = sizesAnswer(all, { command, files });

@@ -3,10 +3,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { STUDY_DEFAULTS } from '../../assess/defaults.ts';
 import type { Study } from '../../assess/study.ts';
 import type { PlannerOptions } from '../../questions/plan/confirm.ts';
-import { isDecline } from '../../questions/plan/demand/declines.ts';
 import { PROVIDERS } from '../../questions/plan/providers/provider.ts';
-import type { NoEstimate } from '../../questions/plan/size/duration.ts';
-import { declineText } from '../../questions/plan/text/declined.ts';
 import { EXIT } from '../terminal/exit-codes.ts';
 import type { Io } from '../terminal/io.ts';
 import type { OutputFormat } from '../terminal/reply.ts';
@@ -78,19 +75,6 @@ export function planOptions(flags: PlanFlags, study: Study): PlannerOptions {
   return { ...flags, study, headroom: flags.headroom / 100 };
 }
 
-/** Prints an estimate, or the reason for none, to standard error, so that the answer is first. */
-export function estimatePrinter<T extends object>(
-  lineOf: (estimate: T) => string,
-  io: Io,
-): (estimate: T | NoEstimate) => void {
-  return (estimate) =>
-    io.err(
-      isDecline(estimate)
-        ? `No estimate: ${declineText(estimate)}.\n${fullRunsText(estimate)}\n`
-        : `${lineOf(estimate)}\nConfirming at full size; --estimate skips this.\n`,
-    );
-}
-
 /** A search that ends sooner prints nothing. */
 const QUIET_MS = 500;
 
@@ -103,12 +87,4 @@ export function bracketPrinter(io: Io): PlannerOptions['onNarrowed'] {
     last = bracket;
     io.err(`So far, the limit is between ${bracket}.\n`);
   };
-}
-
-function fullRunsText({ seconds }: NoEstimate): string {
-  if (seconds === undefined) return 'Simulating in full.';
-  const [from, to] = seconds.map((one) =>
-    one < 90 ? `${5 * Math.ceil(one / 5)} s` : `${Math.ceil(one / 60)} min`,
-  );
-  return `Simulating in full, which takes roughly ${from} to ${to}.`;
 }

@@ -88,9 +88,7 @@ export function reviewAnswer(result: ReviewResult, command?: string, report?: st
     verdict === 'pass'
       ? answer.verdict
       : span(`${verdictLead(verdict)}: ${text}`, verdict === 'fail' ? 'bad' : 'warn');
-  return withAddedFigures({ ...answer, verdict: first, details }, [
-    { where: 'without a drill', added },
-  ]);
+  return withAddedFigures({ ...answer, verdict: first, details }, added);
 }
 
 /** The answer as a page, with a chart for each drill. */

@@ -4,7 +4,6 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Scenario, ThresholdScenario } from '../../../spec/scenario/index.ts';
 import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { timerRules } from '../../analyze/cluster/timers.ts';
-import { addedFigures } from '../../analyze/figures/added-figures.ts';
 import { faultCost, lostSeconds, type ReviewedService } from '../../analyze/figures/fault-cost.ts';
 import { storeGrowth } from '../../analyze/figures/store-of-run.ts';
 import { patientLoads } from '../../analyze/notes/patient-clients.ts';
@@ -18,6 +17,7 @@ import { lacksLimits } from '../../assess/implied-slos.ts';
 import { judgeOnce } from '../../assess/judge.ts';
 import { type Assessed, fails } from '../../assess/outcome.ts';
 import type { Study } from '../../assess/study.ts';
+import { measureAdded } from '../cases/added-figures.ts';
 import { scaleLoad } from '../plan/demand/scale-load.ts';
 import { type DrillChoices, reviewDrills } from './drills.ts';
 import { type ReviewFault, reviewFaults } from './faults.ts';
@@ -115,9 +115,8 @@ export async function review(
   const judgesThresholds = subject !== undefined && !fails(subject);
   const found = await faultsAndDrills(scenario, { ...options, read, judgesThresholds }, study);
   const verdict = reviewVerdict({ asWritten, ...found });
-  const { name, show } = given.scenario;
-  const [shown] = show ? await study.simulate([given.scenario], 'the figures of --show') : [];
-  const added = addedFigures(given.scenario, shown);
+  const { name } = given.scenario;
+  const added = await measureAdded(given.scenario, 'without a drill', study);
   return { kind: 'wavetank/review/v1', name, verdict, asWritten, ...found, added };
 }
 

@@ -6,12 +6,12 @@ import type { Diagnosis, PointSummary } from '../../analyze/causes/diagnosis.ts'
 import type { TimerRule } from '../../analyze/cluster/timers.ts';
 import type { Drill } from '../../analyze/drills/drills.ts';
 import type { Failover } from '../../analyze/drills/failover.ts';
-import type { AddedFigure } from '../../analyze/figures/added-figures.ts';
 import type { FaultCost } from '../../analyze/figures/fault-cost.ts';
 import type { StoreGrowth } from '../../analyze/figures/store-of-run.ts';
 import type { Recovery } from '../../analyze/runs/recovery/types.ts';
 import type { Headroom } from '../../analyze/verdicts/headroom.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import type { AddedFigures } from '../../output/diagnosis/added-figures.ts';
 import type { CanaryResults } from '../../run/result.ts';
 import type { ReviewFault } from './faults.ts';
 
@@ -95,6 +95,6 @@ export type ReviewResult = ReviewFindings & {
   readonly kind: 'wavetank/review/v1';
   readonly name: string;
   readonly verdict: 'pass' | 'fail' | 'inconclusive';
-  /** The figures of `show`, without a drill. */
-  readonly added: readonly AddedFigure[];
+  /** The figures of `show`. */
+  readonly added: readonly AddedFigures[];
 };

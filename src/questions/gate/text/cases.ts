@@ -8,7 +8,7 @@ import { formatValue } from '../../../output/format.ts';
 import { sloTitle } from '../../../scenario/thresholds/slos.ts';
 import type { CheckReport, ClusterResult, GateResult } from '../result.ts';
 import { refusalsIn, uncomparedIn, unjudgedControlPlane } from '../verdict.ts';
-import { causeOf, type GateCheck, gateChecks, triedOf } from './checks.ts';
+import { causeParagraphs, type GateCheck, gateChecks } from './checks.ts';
 
 export function thresholdName({ metric, expect, window }: ThresholdResult): string {
   return `${sloTitle(metric)} ${expect}${inWindow(window)}`;
@@ -42,17 +42,8 @@ export interface Case {
 }
 
 function explanationOf(check: GateCheck, report: CheckReport): string {
-  if (check.verdict !== 'fail') return '';
-  const tried = triedOf(check, report);
-  if (tried) return tried.map(({ label, texts }) => `${label}: ${texts.join(' ')}`).join('\n');
-  const { cause, suspect, remedy, untried } = causeOf(check, report);
-  return [
-    cause && `Cause: ${cause}`,
-    suspect && `Suspect: ${suspect}`,
-    remedy && `Try: ${remedy}`,
-    untried && `Not tried: ${untried}`,
-  ]
-    .filter(Boolean)
+  return (check.verdict === 'fail' ? causeParagraphs(check, report) : [])
+    .flatMap(({ label, texts }) => (texts.length > 0 ? `${label}: ${texts.join(' ')}` : []))
     .join('\n');
 }
 

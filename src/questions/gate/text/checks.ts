@@ -6,7 +6,7 @@ import { logfmt } from '../../../analyze/runs/labels.ts';
 import type { Objection } from '../../../analyze/verdicts/objections.ts';
 import type { Verdict } from '../../../analyze/verdicts/thresholds.ts';
 import { worstFirst } from '../../../analyze/verdicts/verdict-order.ts';
-import type { Paragraphs } from '../../../output/answer.ts';
+import { type Paragraphs, paragraphs } from '../../../output/answer.ts';
 import { changeText, harmCause } from '../../../output/compare/change-text.ts';
 import type { CheckedChange } from '../../../output/compare/checked-change.ts';
 import { stallRemedy } from '../../../output/compare/stall-text.ts';
@@ -160,10 +160,7 @@ export function gateChecks(report: CheckReport): GateCheck[] {
 }
 
 /** What the stored reruns showed about a check's point; null if there were none. */
-export function triedOf(
-  { change, point }: GateCheck,
-  { summary }: CheckReport,
-): Paragraphs[] | null {
+function triedOf({ change, point }: GateCheck, { summary }: CheckReport): Paragraphs[] | null {
   // Reruns explain what missed. They do not explain a higher use of resources.
   const isOfUse = ['cpu', 'memory', 'headroom'].includes(change?.facts?.kind ?? '');
   const isOfSpare = change?.facts?.kind === 'health' && change.facts.measure === 'spare';
@@ -197,4 +194,18 @@ export function causeOf(
   // `run --try` tries remedies only for a miss, and a regression need not be one.
   const untried = untriedText(diagnosis.causes, own.causes.length > 0 ? summary?.command : '');
   return { ...causeAndSuspect(diagnosis), remedy: remedyText(diagnosis), untried };
+}
+
+/** Why a check does not pass, and what to try. `open` is the advice for an inconclusive one. */
+export function causeParagraphs(check: GateCheck, report: CheckReport, open = ''): Paragraphs[] {
+  const tried = triedOf(check, report);
+  if (tried !== null) return tried;
+  const { verdict } = check;
+  const { cause, suspect = '', remedy, untried = '' } = causeOf(check, report);
+  return [
+    paragraphs('Cause', [verdict === 'no-data' ? '' : cause]),
+    paragraphs('Suspect', [verdict === 'no-data' ? '' : suspect]),
+    paragraphs('Try', [verdict === 'fail' || verdict === 'overloaded' ? remedy : open]),
+    paragraphs('Not tried', [verdict === 'fail' ? untried : ''], 'dim'),
+  ];
 }

@@ -31,7 +31,7 @@ import { counted } from '../../../output/format.ts';
 import type { CheckReport, GateResult } from '../result.ts';
 import { obstacleOf } from '../verdict.ts';
 import { casesOf } from './cases.ts';
-import { causeOf, type GateCheck, gateChecks, triedOf, WEIGHTS } from './checks.ts';
+import { causeParagraphs, type GateCheck, gateChecks, WEIGHTS } from './checks.ts';
 
 const PASSES_MAX = 6;
 const MORE_RUNS = 'Raise `replications`, and repeat `wavetank run`, also for the baseline.';
@@ -81,21 +81,11 @@ function explanationOf(
   report: CheckReport,
 ): Paragraphs[] {
   if (first === undefined || first.verdict === 'pass') return [];
-  const isFailed = first.verdict === 'fail';
-  if (!isFailed && obstacle !== '') return [];
-  const detail = paragraphs('Detail', [first.note && `${first.note}.`]);
-  const tried = triedOf(first, report);
-  if (tried !== null) return [...tried, detail];
-  const { cause, suspect = '', remedy, untried = '' } = causeOf(first, report);
+  const { verdict, note } = first;
+  if (verdict !== 'fail' && obstacle !== '') return [];
   // The note of an inconclusive check says how to decide it.
-  const open = first.verdict === 'inconclusive' && first.note === '' ? MORE_RUNS : '';
-  return [
-    paragraphs('Cause', [first.verdict === 'no-data' ? '' : cause]),
-    paragraphs('Suspect', [first.verdict === 'no-data' ? '' : suspect]),
-    paragraphs('Try', [isFailed || first.verdict === 'overloaded' ? remedy : open]),
-    paragraphs('Not tried', [isFailed ? untried : ''], 'dim'),
-    detail,
-  ];
+  const open = verdict === 'inconclusive' && note === '' ? MORE_RUNS : '';
+  return [...causeParagraphs(first, report, open), paragraphs('Detail', [note && `${note}.`])];
 }
 
 function checksTable(checks: readonly GateCheck[], bad: number): Fitted {

@@ -9,7 +9,9 @@ import { nodeCount } from '../../../analyze/cluster/node-count.ts';
 import type { Axes } from '../../../analyze/figures/measured.ts';
 import { measureOnce } from '../../../assess/judge.ts';
 import type { Study } from '../../../assess/study.ts';
+import { MODEL_REVISION, VERSION } from '../../../run/version.ts';
 import { valueText } from '../../../scenario/syntax/range.ts';
+import type { ResultSet } from '../../../store/result-set.ts';
 import type { PlannerOptions } from '../confirm.ts';
 import { type Decline, isDecline, whyNotScaled } from '../demand/declines.ts';
 import { demandOf } from '../demand/demand.ts';
@@ -119,8 +121,7 @@ async function search(
   const second = also === '' ? {} : Object.fromEntries([also.split(/=(.*)/s)]);
   for (const [value, { scenario }] of searched.judged)
     options.onTried?.({ axes: { ...second, [path]: valueText(range, value) }, scenario });
-  const atLimit = searched.judged.get(searched.capacity.good ?? Number.NaN);
-  const corrected = atLimit ? estimate?.correctedBy(demandOf(atLimit)) : estimate;
+  const corrected = searched.atGood ? estimate?.correctedBy(demandOf(searched.atGood)) : estimate;
   const interval = await intervalOf(question, searched, corrected, study);
   const start = plannedValue(question, supply, searched, corrected);
   const planned = start && (await confirmedPlan(question, start, options));
@@ -195,4 +196,18 @@ export async function askCapacity(
   const verdict = (['undecided', 'good'] as const).find((one) => verdicts.includes(one)) ?? 'bad';
   const [{ scenarioAt, range }] = questions;
   return { kind: 'wavetank/capacity/v1', name: scenarioAt(range.low).name, verdict, answers };
+}
+
+/** Collects the results of all tried values. The runs are stored, so none is simulated again. */
+export async function resultsOfTried(
+  tried: readonly Tried[],
+  command: string,
+  study: Study,
+): Promise<ResultSet | null> {
+  if (tried.length === 0) return null;
+  const scenarios = tried.map(({ scenario }) => scenario);
+  const runs = await study.simulate(scenarios, 'reading the runs');
+  const points = tried.map((point, i) => ({ ...point, runs: runs[i] }));
+  const { name } = scenarios[0];
+  return { name, points, modelRevision: MODEL_REVISION, version: VERSION, command };
 }

@@ -29,17 +29,16 @@ function easierValues({ range }: Question, planned: number, descending: boolean)
 /** The runs at the limit stand in for those at easier values, which pass too. */
 export async function conditionalPlans(
   question: Question,
-  { capacity, judged, scenarioAt }: Searched,
+  { capacity, atGood, scenarioAt }: Searched,
   planned: number,
   study: Study,
 ): Promise<ConditionalPlan[]> {
-  const atLimit = judged.get(capacity.good ?? Number.NaN);
   const values = easierValues(question, planned, capacity.descending);
-  if (atLimit === undefined || values.length === 0) return [];
+  if (atGood === undefined || values.length === 0) return [];
   const results: ConditionResult[] = [];
   let value = '';
   for (const at of values) {
-    const subject = { ...assessedOf(atLimit), scenario: scenarioAt(at) };
+    const subject = { ...assessedOf(atGood), scenario: scenarioAt(at) };
     const [result] = conditionResults(await withSlowerCpusTried(subject, study));
     const fails = result?.state === 'fails' || result?.state === 'unfinished';
     if (fails) results.push(result);

@@ -23,7 +23,7 @@ import type { Capacity } from '../search/bisection.ts';
 import type { SearchHint } from '../search/predicted-search.ts';
 import { shrinkFactor } from '../size/question.ts';
 import { type ConstantsInterval, NO_INTERVAL } from './interval.ts';
-import type { Question } from './question.ts';
+import { endsOfRange, type Question } from './question.ts';
 import type { CapacityStep } from './result.ts';
 
 /** The kubelet's default. */
@@ -51,7 +51,7 @@ function nodeLine({ range, scenarioAt }: Question): { atZero: number; slope: num
 /** The same small runs as `size` makes, or the reason why there are none. */
 export function shrunkRunsOf(question: Question): Scenario[] | Decline {
   const { path, range, scenarioAt, scaleWorkload } = question;
-  const [lowest, highest] = [range.low, range.high].map((value) => scenarioAt(value));
+  const [lowest, highest] = endsOfRange(question);
   const decline = whyNotShrunk(highest);
   if (decline) return decline;
   const today = path === GROW_PATH ? scenarioAt(1) : undefined;

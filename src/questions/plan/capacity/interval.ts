@@ -34,6 +34,9 @@ export interface Searched {
   readonly capacity: Capacity;
   /** Result for each simulated value, in ascending order. */
   readonly judged: ReadonlyMap<number, Judged>;
+  /** Those of the last passing and the first failing value. */
+  readonly atGood?: Judged;
+  readonly atBad?: Judged;
 }
 
 export interface ConstantsInterval {
@@ -49,8 +52,8 @@ function usageOf(value: number, { summary, scenario }: Judged): Usage {
 }
 
 /** Most uncertain constants are costs. They move no limit at which CPU and memory are half free. */
-export function dependsOnCosts({ capacity, judged }: Searched): boolean {
-  const at = judged.get(capacity.good ?? capacity.bad ?? Number.NaN);
+export function dependsOnCosts({ atGood, atBad }: Searched): boolean {
+  const at = atGood ?? atBad;
   const used = at === undefined ? [] : headroomOf(at.summary, at.scenario);
   return used.some((one) => COSTS.includes(one.kind) && one.used > 0.5);
 }

@@ -77,16 +77,16 @@ function testedOf(judged: Judged): Tested {
 }
 
 /** A disk that fails at any load may do so only in compactions, and hold more between them. */
-export function needsLadder(question: Question, { capacity, judged }: Searched): boolean {
+export function needsLadder(question: Question, { capacity, atBad }: Searched): boolean {
   if (capacity.bad === null) return false;
-  const { causes = [] } = judged.get(capacity.bad)?.summary.diagnosis ?? {};
+  const { causes = [] } = atBad?.summary.diagnosis ?? {};
   const isByDisk = causes.some(({ kind }) => DISK_LIMITS.includes(kind));
   return question.isStorage || (capacity.good === null && isByDisk && !growsCluster(question));
 }
 
 export async function ladderOf(
   question: Question,
-  { range, capacity, judged, scenarioAt }: Searched,
+  { range, capacity, judged, atBad, scenarioAt }: Searched,
   study: Study,
 ): Promise<Rung[]> {
   const { descending, good, bad } = capacity;
@@ -97,7 +97,6 @@ export async function ladderOf(
   const known = new Map(finals.map(([value, one]) => [value, testedOf(one)]));
   const harms = HARMS.filter((harm) => harm !== 'leases' || scenarioAt(easiest).kubernetes);
   // A compaction lowers the limit only if its fsyncs hold up a cluster's transactions.
-  const atBad = judged.get(bad ?? Number.NaN);
   const isByCompaction =
     atBad?.scenario.kubernetes &&
     atBad.summary.diagnosis.causes.some(({ kind }) => kind === 'fsync');

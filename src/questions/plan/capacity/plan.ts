@@ -112,9 +112,8 @@ export function plannedValue(
   estimate?: CapacityEstimate,
 ): Planned | undefined {
   const { range, isClockError } = question;
-  const { capacity, judged } = searched;
+  const { capacity, judged, atGood: at, atBad } = searched;
   const { good, bad, descending } = capacity;
-  const at = judged.get(good ?? Number.NaN);
   if (good === null || at === undefined) return undefined;
   const from = passesFrom(question, searched);
   const plan = { limit: good, descending, supply, from, attempts: [] };
@@ -139,9 +138,10 @@ export function plannedValue(
       headroom: asHeadroom(hostLimits(peakIn(run, supply), run.scenario), 'withMargin'),
     };
   });
-  const isMemoryBound = (judged.get(bad ?? Number.NaN)?.oomKilled ?? '') !== '';
-  const near = (judged.get(bad ?? good) ?? at).scenario;
-  const latencyFactor = question.isStorage ? latencyError(near).margin : undefined;
+  const isMemoryBound = Boolean(atBad?.oomKilled);
+  const latencyFactor = question.isStorage
+    ? latencyError((atBad ?? at).scenario).margin
+    : undefined;
   const value = valueWithMargin({ limit, easiest, descending, isMemoryBound, latencyFactor });
   return { ...plan, value: proven(withKnownDigits(range, round(value ?? 0), descending)) };
 }

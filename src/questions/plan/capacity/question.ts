@@ -8,7 +8,6 @@ import { hasFaults } from '../../../analyze/verdicts/point-verdict.ts';
 import { impliedSlos, withDecidableStartup } from '../../../assess/implied-slos.ts';
 import { checkThresholds } from '../../../assess/judge.ts';
 import type { ReadScenario } from '../../../assess/study.ts';
-import { UserError } from '../../../host/user-error.ts';
 import { clockErrors } from '../../../run/setup/clock-errors.ts';
 import { isOpenEnded } from '../../../scenario/derived/open-ended.ts';
 import { GROW_PATH, growthMax } from '../../../scenario/kubernetes/grow.ts';
@@ -17,6 +16,7 @@ import { notesOn, type PlanGrounds, type PlanNote } from '../cautions.ts';
 import { forPlanning, impliedUptime } from '../demand/estimate.ts';
 import { type ImpliedContents, impliedContents, withContents } from '../demand/implied-contents.ts';
 import { workloadSettings } from '../demand/scale-load.ts';
+import { refusal } from '../refusal.ts';
 import { type Fault, recoveryFault, withoutTriggers } from './recovery-fault.ts';
 import { refuseIdleSearch, withNodesResolved } from './varied-field.ts';
 
@@ -78,12 +78,7 @@ export const P99_PREFIX = 'p99:';
 function varied(text: string): { path: string; range: Range } {
   const match = /^([^\s=]+)=(?:(lin|log)\(([^(),]+),([^(),]+)\)|(.+?)\.\.(.+))$/.exec(text.trim());
   const bad = (message: string) =>
-    new UserError({
-      code: 'WT8041',
-      message: `--vary: ${message}`,
-      path: '',
-      hint: '--vary nodes=100..5000, or path=log(1ms,100ms)',
-    });
+    refusal(`--vary: ${message}`, '--vary nodes=100..5000, or path=log(1ms,100ms)');
   if (match === null) throw bad(`'${text}' is not path=lo..hi`);
   const [, path, scale, a, b, from, to] = match;
   const range = readRange(scale === 'log' ? 'log' : 'lin', a ?? from, b ?? to);
@@ -101,14 +96,11 @@ const GROWTH_MAX = 100;
 /** The default of `vary`: from the cluster as written to the supported size, or at least twice. */
 export function growthRange(read: ReadScenario): string {
   const today = read([]).kubernetes && read([`${GROW_PATH}=1`]);
-  if (!today?.kubernetes || nodeCount(today) === 0) {
-    throw new UserError({
-      code: 'WT8041',
-      message: 'the scenario has no Kubernetes nodes to grow, so capacity needs --vary',
-      path: '',
-      hint: '--vary workload.writers.rate=100/s..20000/s',
-    });
-  }
+  if (!today?.kubernetes || nodeCount(today) === 0)
+    throw refusal(
+      'the scenario has no Kubernetes nodes to grow, so capacity needs --vary',
+      '--vary workload.writers.rate=100/s..20000/s',
+    );
   const most = Math.min(GROWTH_MAX, NODES_MAX / nodeCount(today), growthMax(today.kubernetes));
   return `${GROW_PATH}=1..${Math.max(2, Math.floor(most))}`;
 }
@@ -120,7 +112,7 @@ function alsoValues(text: string | undefined): string[] {
   if (match !== null && !values.includes('')) return values.map((value) => `${match[1]}=${value}`);
   const hint = '--vary-also etcd.disk.fsync.constant=1ms,4ms,10ms';
   const message = `--vary-also: '${text}' is not path=a,b,c`;
-  throw new UserError({ code: 'WT8041', message, path: '', hint });
+  throw refusal(message, hint);
 }
 
 /** The scenario whose pods and churn follow the varied node count; null if they stay as written. */
@@ -135,12 +127,10 @@ function scaledBase(
   const base = given.kubernetes?.grow === undefined ? given : read([`${GROW_PATH}=1`]);
   if (isNodeCount(path) && nodeCount(base) > 0) return base;
   if (isAsked === undefined) return null;
-  throw new UserError({
-    code: 'WT8041',
-    message: `--scale-workload needs a scenario with nodes and a varied node count; --vary has ${path}`,
-    path: '',
-    hint: '--vary kubernetes.nodeGroups.worker.count=100..5000',
-  });
+  throw refusal(
+    `--scale-workload needs a scenario with nodes and a varied node count; --vary has ${path}`,
+    '--vary kubernetes.nodeGroups.worker.count=100..5000',
+  );
 }
 
 function writtenNodes(read: ReadScenario, set: readonly string[]): number {
@@ -168,7 +158,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
   if (query.recoversFrom !== undefined && isOpenEnded(written([]))) {
     const message = '--recovers-from needs a steady load, and this scenario runs a benchmark';
     const hint = 'Add the fault to the cluster with `faults`, and remove --recovers-from.';
-    throw new UserError({ code: 'WT8041', message, path: '', hint });
+    throw refusal(message, hint);
   }
   const fault =
     query.recoversFrom === undefined ? undefined : recoveryFault(query.recoversFrom, written);
@@ -193,7 +183,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
       return slos.length > 0 ? withDecidableStartup(scenario) : scenario;
     };
     checkThresholds(scenarioAt(range.low));
-    const [easy, hard] = [range.low, range.high].map((value) => scenarioAt(value));
+    const [easy, hard] = endsOfRange({ range, scenarioAt });
     refuseIdleSearch(path, [easy, hard]);
     const isClockError = differInClocks(easy, hard);
     const isStorage = differInStorage(easy, hard);
@@ -227,4 +217,11 @@ export function notesAt(
   if (question.isFsyncP99) return notesOn(scenario, own, grounds, ['unknown-stalls']);
   // The load has grown with the nodes, unless the user chose otherwise.
   return notesOn(scenario, own, grounds, isNodeCount(question.path) ? ['nodes-without-load'] : []);
+}
+
+export function endsOfRange({
+  range,
+  scenarioAt,
+}: Pick<Question, 'range' | 'scenarioAt'>): Scenario[] {
+  return [scenarioAt(range.low), scenarioAt(range.high)];
 }

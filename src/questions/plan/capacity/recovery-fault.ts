@@ -1,19 +1,21 @@
 /** Reads the fault of `capacity --recovers-from`, and adds it to a steady scenario. */
+
 import { NS_PER_S } from '../../../../engine/core/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
 import { withTimes } from '../../../assess/conditions/longer-run.ts';
 import type { ReadScenario } from '../../../assess/study.ts';
 import { UserError } from '../../../host/user-error.ts';
+import { refusal } from '../refusal.ts';
 
 export type Fault = Scenario['faults'][number];
 
 /** The cluster runs this long before the fault, which shows that it was healthy. */
 const LEAD_NS = 10e9;
 
-function refusal(message: string, { faults }: Scenario): UserError {
+function faultRefusal(message: string, { faults }: Scenario): UserError {
   const names = faults.map(({ name }) => name).join(', ');
   const hint = `Write a fault, such as 'pause: etcd/all, for: 10s'${names && `, or name one of: ${names}`}.`;
-  return new UserError({ code: 'WT8041', message: `--recovers-from: ${message}`, path: '', hint });
+  return refusal(`--recovers-from: ${message}`, hint);
 }
 
 /** `text` is the name of one of the scenario's faults, or a fault's fields. */
@@ -21,7 +23,7 @@ export function recoveryFault(text: string, read: ReadScenario): Fault {
   const given = read([]);
   let fault = given.faults.find(({ name }) => name === text);
   if (fault === undefined) {
-    if (!text.includes(':')) throw refusal(`the scenario has no fault "${text}"`, given);
+    if (!text.includes(':')) throw faultRefusal(`the scenario has no fault "${text}"`, given);
     const fields = text
       .trim()
       .replace(/^\{(.*)\}$/s, '$1')
@@ -35,7 +37,7 @@ export function recoveryFault(text: string, read: ReadScenario): Fault {
     fault = { ...faults[faults.length - 1], name: fields };
   }
   if (fault.everyNs > 0 && fault.times === Infinity)
-    throw refusal('the fault repeats without end; give it `times`', given);
+    throw faultRefusal('the fault repeats without end; give it `times`', given);
   return fault;
 }
 

@@ -107,13 +107,11 @@ export async function searchLimit(
     judged.clear();
     const capacity = await search();
     const next = reportedValues(capacity).find((value) => isCoarse && !reported.has(value));
-    if (next === undefined)
-      return {
-        range,
-        scenarioAt,
-        capacity,
-        judged: new Map([...judged].sort(([a], [b]) => a - b)),
-      };
+    if (next === undefined) {
+      const [atGood, atBad] = [capacity.good, capacity.bad].map((at) => judged.get(at ?? NaN));
+      const sorted = new Map([...judged].sort(([a], [b]) => a - b));
+      return { range, scenarioAt, capacity, judged: sorted, atGood, atBad };
+    }
     reported.add(next);
   }
 }

@@ -55,9 +55,9 @@ const CLOCK_LIMIT = { bottleneck: 'cluster (clock)', next: '', bottlenecks: [] }
 function searchNotes(question: Question, searched: Searched, sampled: boolean): PlanNote[] {
   const { path, range, uncertainty, tolerance, scenarioAt } = question;
   const { good, bad, descending } = searched.capacity;
-  const atGood = searched.judged.get(good ?? Number.NaN);
+  const { atGood, atBad } = searched;
   const grounds = {
-    judged: [good, bad].flatMap((at) => searched.judged.get(at ?? Number.NaN) ?? []),
+    judged: [atGood, atBad].flatMap((one) => one ?? []),
     varied: variedTopics(
       [range.low, bad ?? good ?? range.low, good ?? range.low].map((at) => scenarioAt(at)),
     ),
@@ -154,7 +154,7 @@ export function searchedCapacity(question: Question, search: CapacitySearch): Se
   const { path, range, also, scenarioAt, contents, isClockError } = question;
   const { searched, interval, planned, supply, ignoredProvider, ladder, conditions } = search;
   const { good, bad, descending } = searched.capacity;
-  const [atGood, atBad] = [good, bad].map((at) => searched.judged.get(at ?? Number.NaN));
+  const { atGood, atBad } = searched;
   const undecided = undecidedOf(searched);
   const atLimit = atGood ?? atBad;
   const shown = atLimit ?? undecided.at(0);

@@ -5,13 +5,13 @@ import { isNodeCount } from '../../../analyze/cluster/node-count.ts';
 import { questionOf } from '../../../analyze/cluster/question.ts';
 import { hasFaults } from '../../../analyze/verdicts/point-verdict.ts';
 import type { Study } from '../../../assess/study.ts';
-import { UserError } from '../../../host/user-error.ts';
 import { benchmarkOf } from '../../../scenario/derived/benchmark.ts';
 import { canonicalScenario } from '../../../scenario/derived/canonical.ts';
 import { withSeeds } from '../../../scenario/derived/seeds.ts';
 import { GROW_PATH, growthTo } from '../../../scenario/kubernetes/grow.ts';
 import { workerGroups } from '../../../scenario/kubernetes/grow-nodes.ts';
 import type { Range } from '../../../scenario/syntax/range.ts';
+import { refusal } from '../refusal.ts';
 import type { Question } from './question.ts';
 
 interface VariedField {
@@ -62,12 +62,10 @@ export function refuseIdleSearch(path: string, ends: readonly [Scenario, Scenari
     flag.includes(` ${path.split('.').at(-1)}=`),
   );
   if (need === undefined && !isIgnored && simulated(ends[0]) !== simulated(ends[1])) return;
-  throw new UserError({
-    code: 'WT8041',
-    message: `--vary: ${path} has no effect here, so it has no limit to find`,
-    path: '',
-    hint: need ? `It needs ${need}.` : 'Vary another field, such as nodes=100..5000.',
-  });
+  throw refusal(
+    `--vary: ${path} has no effect here, so it has no limit to find`,
+    need ? `It needs ${need}.` : 'Vary another field, such as nodes=100..5000.',
+  );
 }
 
 /**
@@ -82,10 +80,8 @@ export async function refuseUntestedSearch(question: Question, study: Study): Pr
     return;
   const [[low], [high]] = await study.simulate(ends, 'the ends of the range');
   if (low.digest !== high.digest) return;
-  throw new UserError({
-    code: 'WT8041',
-    message: `--vary: ${path} changes nothing without a fault, so it has no limit to find`,
-    path: '',
-    hint: 'Add one, such as -s lose=node or -s lose=host.',
-  });
+  throw refusal(
+    `--vary: ${path} changes nothing without a fault, so it has no limit to find`,
+    'Add one, such as -s lose=node or -s lose=host.',
+  );
 }

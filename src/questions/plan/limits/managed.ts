@@ -13,11 +13,11 @@ import {
 } from '../../../analyze/cluster/providers/managed.ts';
 import { totalOf } from '../../../analyze/runs/component-causes.ts';
 import { podsPerSecondOf } from '../../../assess/implied-slos.ts';
-import { UserError } from '../../../host/user-error.ts';
 import { hasProduction } from '../../../scenario/kubernetes/added-nodes.ts';
 import { countOf, countsBy, largestTypeBytes } from '../demand/counts.ts';
 import type { ClusterDemand } from '../demand/demand.ts';
 import { clusterOf } from '../lookups.ts';
+import { refusal } from '../refusal.ts';
 import { type Fit, fitOf, holds, isExceeded, limitOf, type PlanLimit } from './limits.ts';
 import { MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';
 
@@ -218,10 +218,8 @@ export function planTier(
   if (tier === undefined) return { ...about, ...smallestOf(advised, demand, scenario, headroom) };
   const named = tiers.findIndex(({ name }) => name.toLowerCase() === tier.toLowerCase());
   if (named >= 0) return { ...about, ...planOn(tiers.slice(named), demand, scenario, headroom) };
-  throw new UserError({
-    code: 'WT8041',
-    message: `--tier: ${provider} has no tier '${tier}' for this Kubernetes version`,
-    path: '',
-    hint: `Use one of: ${tiers.map(({ name }) => `'${name}'`).join(', ')}.`,
-  });
+  throw refusal(
+    `--tier: ${provider} has no tier '${tier}' for this Kubernetes version`,
+    `Use one of: ${tiers.map(({ name }) => `'${name}'`).join(', ')}.`,
+  );
 }

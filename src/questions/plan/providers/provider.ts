@@ -1,11 +1,12 @@
 /** Decides whose offers a plan is for. */
+
 import { finishedPods, stocksOf } from '../../../../models/workload/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
 import {
   MANAGED_PROVIDERS,
   type ManagedProvider,
 } from '../../../analyze/cluster/providers/managed.ts';
-import { UserError } from '../../../host/user-error.ts';
+import { refusal } from '../refusal.ts';
 import { CLOUD_PROVIDERS, type CloudProvider } from './orderable.ts';
 
 /** `none` plans generic hosts, even for a scenario that names a provider. */
@@ -15,12 +16,7 @@ export type Provider = (typeof PROVIDERS)[number];
 export function checkTier(tier: string | undefined, managed: ManagedProvider | undefined): void {
   if (tier === undefined || managed !== undefined) return;
   const hint = `Add --provider ${MANAGED_PROVIDERS.join(', ')}, or omit --tier.`;
-  throw new UserError({
-    code: 'WT8041',
-    message: '--tier needs a managed provider',
-    path: '',
-    hint,
-  });
+  throw refusal('--tier needs a managed provider', hint);
 }
 
 export function providerOf(
@@ -30,12 +26,10 @@ export function providerOf(
   const managed = MANAGED_PROVIDERS.find((name) => name === given);
   if (PROVIDERS.includes(given) && (managed === undefined || kubernetes !== null))
     return { cloud: CLOUD_PROVIDERS.find((name) => name === given), managed };
-  throw new UserError({
-    code: 'WT8041',
-    message: `--provider: '${given}' ${managed ? 'needs a scenario with Kubernetes' : 'is unknown'}`,
-    path: '',
-    hint: `Use ${(managed ? CLOUD_PROVIDERS : PROVIDERS).join(', ')}.`,
-  });
+  throw refusal(
+    `--provider: '${given}' ${managed ? 'needs a scenario with Kubernetes' : 'is unknown'}`,
+    `Use ${(managed ? CLOUD_PROVIDERS : PROVIDERS).join(', ')}.`,
+  );
 }
 
 /** The scenario at the provider of the plan, so that a diagnosis advises what its owner can do. */

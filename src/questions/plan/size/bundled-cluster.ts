@@ -3,7 +3,6 @@
 import { assert } from '../../../../engine/core/index.ts';
 import { STUDY_DEFAULTS } from '../../../assess/defaults.ts';
 import { localStudy, type ReadScenario } from '../../../assess/study.ts';
-import { UserError } from '../../../host/user-error.ts';
 import { profilesByName } from '../../../import/profiles/named.ts';
 import type { JsonMap } from '../../../import/text/json.ts';
 import { knownConstants } from '../../../run/constants.ts';
@@ -14,6 +13,7 @@ import { readPlain } from '../../../scenario/syntax/document.ts';
 import { printYaml } from '../../../scenario/syntax/print-yaml.ts';
 import { layered } from '../../gate/cluster/merge.ts';
 import { isDecline } from '../demand/declines.ts';
+import { refusal } from '../refusal.ts';
 import { estimateSize } from './ask.ts';
 import { HOST_SIZES } from './hosts.ts';
 import { CLUSTERS, type Profile, profileSettings } from './profiles.ts';
@@ -49,12 +49,10 @@ async function planOf(
   const read: ReadScenario = (set) => {
     const { scenario, problems } = parse([...valid, ...set]);
     if (scenario !== null) return scenario;
-    throw new UserError({
-      code: 'WT8041',
-      message: `--nodes: '${profile}' cannot have ${nodes} nodes: ${problems[0].message}`,
-      path: '',
-      hint: 'Use fewer nodes.',
-    });
+    throw refusal(
+      `--nodes: '${profile}' cannot have ${nodes} nodes: ${problems[0].message}`,
+      'Use fewer nodes.',
+    );
   };
   const answer = await estimateSize(read, {
     // The scale models are shipped, so this runs only while they are older than the model.

@@ -1,10 +1,11 @@
 /** `size --pods`: sets the pods of a cluster that `kubernetes.production` fills. */
+
 import { nodeCount } from '../../../analyze/cluster/node-count.ts';
 import type { ReadScenario } from '../../../assess/study.ts';
-import { UserError } from '../../../host/user-error.ts';
 import { podCount } from '../../../scenario/derived/counts.ts';
 import { hasProduction } from '../../../scenario/kubernetes/added-nodes.ts';
 import { clusterOf } from '../lookups.ts';
+import { refusal } from '../refusal.ts';
 
 /** Includes the pods of DaemonSets. */
 export interface PodCount {
@@ -18,10 +19,6 @@ const PODS_PER_NODE_MAX = 250;
 const DENSE_PODS_PER_NODE = 90;
 /** One whole Deployment per node, so that no rounding enters the slope. */
 const STEP = 5;
-
-function refused(message: string, hint: string): UserError {
-  return new UserError({ code: 'WT8041', message: `--pods: ${message}`, path: '', hint });
-}
 
 /** The node count at which the scenario's pods per node give this many pods. */
 export function nodesFor(pods: number, read: ReadScenario): number {
@@ -38,21 +35,21 @@ export function withPods(
   const scenario = read([]);
   const nodes = nodeCount(scenario);
   if (!hasProduction(scenario.kubernetes) || nodes === 0)
-    throw refused(
-      'the scenario needs nodes and kubernetes.production',
+    throw refusal(
+      '--pods: the scenario needs nodes and kubernetes.production',
       'Add --profile typical, or multiply its own pods with --grow.',
     );
   const setting = (pods: number): string => `kubernetes.production.podsPerNode=${pods}`;
   const [fixed, more] = [0, STEP].map((pods) => podCount(clusterOf(read([setting(pods)]))));
   const total = isPerNode ? count * nodes : count;
   if (total < fixed)
-    throw refused(
-      `${total} pods in total are too few: ${nodes} nodes already run ${fixed}, such as DaemonSets`,
+    throw refusal(
+      `--pods: ${total} pods in total are too few: ${nodes} nodes already run ${fixed}, such as DaemonSets`,
       'Give a larger total, or the pods of each node, such as --pods 60/node.',
     );
   if (total > PODS_PER_NODE_MAX * nodes)
-    throw refused(
-      `${total} pods on ${nodes} nodes are more than ${PODS_PER_NODE_MAX} per node`,
+    throw refusal(
+      `--pods: ${total} pods on ${nodes} nodes are more than ${PODS_PER_NODE_MAX} per node`,
       'Use more nodes or fewer pods.',
     );
   const isDense = isProfile && total > DENSE_PODS_PER_NODE * nodes;

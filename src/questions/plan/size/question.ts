@@ -11,7 +11,6 @@ import {
 } from '../../../assess/implied-slos.ts';
 import { checkThresholds } from '../../../assess/judge.ts';
 import type { ReadScenario } from '../../../assess/study.ts';
-import { UserError } from '../../../host/user-error.ts';
 import { hasProduction } from '../../../scenario/kubernetes/added-nodes.ts';
 import { GROW_PATH, growthTo } from '../../../scenario/kubernetes/grow.ts';
 import { writtenLoadIndex } from '../../../scenario/kubernetes/written.ts';
@@ -21,6 +20,7 @@ import { type ImpliedContents, impliedContents, withContents } from '../demand/i
 import { GIB } from '../limits/margin.ts';
 import { clusterOf } from '../lookups.ts';
 import { atProvider, providerFlags, providerOf } from '../providers/provider.ts';
+import { refusal } from '../refusal.ts';
 import { HOST_SIZES, type HostChoices, type HostPlan, namedRates } from './hosts.ts';
 
 export interface SizeOptions extends PlannerOptions {
@@ -48,12 +48,10 @@ export function grownTo(nodes: number, read: ReadScenario): ReadScenario {
   const today = read([]).kubernetes && read([`${GROW_PATH}=1`]).kubernetes;
   const factor = today && growthTo(today, nodes);
   if (factor !== null) return (set) => read([`${GROW_PATH}=${factor}`, ...set]);
-  throw new UserError({
-    code: 'WT8041',
-    message: `--nodes: the scenario cannot grow to ${nodes} nodes`,
-    path: '',
-    hint: 'It needs worker nodes in kubernetes.nodeGroups, and --nodes includes its control-plane nodes.',
-  });
+  throw refusal(
+    `--nodes: the scenario cannot grow to ${nodes} nodes`,
+    'It needs worker nodes in kubernetes.nodeGroups, and --nodes includes its control-plane nodes.',
+  );
 }
 
 /** The thresholds over the whole run; a cluster without any must meet the Kubernetes SLOs. */
