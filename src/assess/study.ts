@@ -16,7 +16,6 @@ export interface RerunPlan {
   readonly eventsMax: number;
 }
 
-/** Runs the simulations of a question. Pass your own to use threads or a cache. */
 /** Watches the first run of each point. */
 export interface FirstRunsListener {
   /** Whether every point has a run, and nothing is shown yet. */

@@ -1,9 +1,10 @@
 /** Describes the timers, faults and pods that short names have set, from the resolved scenario. */
+
 import { groupsBy } from '../../engine/core/index.ts';
 import type { KubernetesScenario, ObjectSetScenario, Scenario } from '../../spec/scenario/index.ts';
 import { BURST_NAME } from '../scenario/kubernetes/grow.ts';
 import type { AskedSettings } from '../scenario/settings/asked.ts';
-import { OUTAGE_NAME, SKEW_NAME } from '../scenario/short-names/faults.ts';
+import { OUTAGE_NAME, SKEW_NAME, STALL_NAME } from '../scenario/short-names/faults.ts';
 import { ROLLED_NAME } from '../scenario/short-names/pods.ts';
 import { counted, formatCount, formatNanoseconds, formatShare, inWords } from './format.ts';
 
@@ -18,10 +19,26 @@ function timersText({ etcd }: Scenario): string {
 }
 
 function skewText({ faults }: Scenario): string | undefined {
-  const fault = faults.find(({ name }) => name === SKEW_NAME);
-  if (fault?.action.kind !== 'clockStep') return undefined;
-  const { target, byNs } = fault.action;
-  return `The clock of ${target} is ${formatNanoseconds(Math.abs(byNs))} ${byNs < 0 ? 'behind' : 'ahead'} ${lasting(fault.forNs)}.`;
+  const texts = faults.flatMap(({ name, action, forNs }) => {
+    if (!name.startsWith(SKEW_NAME) || action.kind !== 'clockStep') return [];
+    const { target, byNs } = action;
+    return `The clock of ${target} is ${formatNanoseconds(Math.abs(byNs))} ${byNs < 0 ? 'behind' : 'ahead'} ${lasting(forNs)}.`;
+  });
+  return texts.join(' ') || undefined;
+}
+
+function stallText({ faults }: Scenario): string | undefined {
+  const stalls = faults.flatMap(({ name, action, forNs }) =>
+    name.startsWith(STALL_NAME) && action.kind === 'stallDisk'
+      ? `${action.target} ${lasting(forNs)}`
+      : [],
+  );
+  return stalls.length === 0 ? undefined : `Disks stall: ${inWords(stalls)}.`;
+}
+
+function leaseText({ controllerManager }: KubernetesScenario): string {
+  const { leaseDurationNs, renewDeadlineNs } = controllerManager.leaderElection;
+  return `Leader leases of ${formatNanoseconds(leaseDurationNs)}, to be renewed within ${formatNanoseconds(renewDeadlineNs)}.`;
 }
 
 function outageText({ faults }: Scenario): string | undefined {
@@ -81,15 +98,21 @@ function shortNameTexts(scenario: Scenario): [names: string[], text: () => strin
   const ofAny: ReturnType<typeof shortNameTexts> = [
     [['electionTimeout', 'heartbeat-interval'], () => timersText(scenario)],
     [['skew'], () => skewText(scenario)],
+    [['stall'], () => stallText(scenario)],
     [['lose', 'down'], () => outageText(scenario)],
   ];
   if (kubernetes === null) return ofAny;
   return [
     ...ofAny,
+    [['lease'], () => leaseText(kubernetes)],
     [['pods'], () => runningText(kubernetes)],
     [['burst', 'replicas', 'rollout', 'placement'], () => burstText(kubernetes)],
     [['schedulerQps'], () => rateText('the scheduler', kubernetes.scheduler)],
     [['controllerQps'], () => rateText('each controller', kubernetes.controllerManager)],
+    [
+      ['kubeletQps'],
+      () => kubernetes.nodeGroups.map(({ kubelet }) => rateText('each kubelet', kubelet))[0],
+    ],
   ];
 }
 
@@ -99,9 +122,12 @@ export function askedTexts(scenario: Scenario, { shortNames, settings }: AskedSe
   const ofShortNames = shortNameTexts(scenario).flatMap(([names, text]) =>
     names.some((name) => given.includes(name)) ? (text() ?? []) : [],
   );
-  const ofComponents = groupsBy(settings, ({ component }) => component).map(
-    (all) =>
-      `Set for ${all[0].component}: ${all.map(({ name, value }) => `${name}=${value}`).join(', ')}.`,
+  const lists = groupsBy(settings, ({ component }) => component).map((all) => ({
+    component: all[0].component,
+    list: all.map(({ name, value }) => `${name}=${value}`).join(', '),
+  }));
+  const ofComponents = groupsBy(lists, ({ list }) => list).map(
+    (alike) => `Set for ${inWords(alike.map(({ component }) => component))}: ${alike[0].list}.`,
   );
   return [...ofShortNames, ...ofComponents];
 }

@@ -18,7 +18,7 @@ async function suggested(typed: string): Promise<string[]> {
 const COMMANDS = [
   ['run burst --rtt 5ms', 'run burst -s rtt=5ms'],
   ['run burst --node 5', 'run burst --nodes 5'],
-  ['run burst -s nodes=1.000', 'run burst --nodes 1000'],
+  ['run burst -s workers=7', 'run burst -s nodes=7'],
   ['run burst --heartbeat-interval 50 --jobs 1', 'run burst -s heartbeat-interval=50 --jobs 1'],
   [
     'review burst -s controlPlane.replicas=1 --down 10m',
@@ -63,13 +63,6 @@ const SETTINGS = [
   ['rtt=0.2', 'rtt=0.2ms', 'rtt=0.2s'],
   ['latency=50ms', 'disk=50ms', 'rtt=50ms', 'nodeRtt=50ms'],
   ['packetLoss=5', 'loss=5%', 'nodeLoss=5%'],
-  ['kubeletQps=5', 'kubeAPIQPS=5', 'eventRecordQPS=5', 'registryPullQPS=5'],
-  [
-    'kube-api-qps=9',
-    'kube-controller-manager.kube-api-qps=9',
-    'kube-scheduler.kube-api-qps=9',
-    'kubeAPIQPS=9',
-  ],
   ['disk.iops=3000', 'etcd.disk.iops=3000'],
   ['worker.cpu=8', "'kubernetes.nodeGroups[0].cpu=8'"],
   // Each of these resembles something that means something else.

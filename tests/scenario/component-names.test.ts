@@ -73,13 +73,8 @@ test('a sync period of kube-proxy applies only in its mode', () => {
   assert.deepEqual([idle, fieldNotes?.[0].kind], [read(), 'without-effect']);
 });
 
-test('a name of several components, of an absent one, or of one common word is refused', () => {
-  for (const setting of [
-    'kube-api-qps=9',
-    'feature-gates=A=true',
-    'scan-interval=5s',
-    'version=3.5',
-  ])
+test('a name of an absent component, or of one common word, is refused', () => {
+  for (const setting of ['scan-interval=5s', 'version=3.5'])
     assert.equal(parsed(CLUSTER, setting).problems[0]?.code, 'WT1502', setting);
   assert.equal(parsed(HEAD, 'kubeAPIQPS=5').problems[0]?.code, 'WT1502');
 });

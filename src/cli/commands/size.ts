@@ -52,8 +52,9 @@ function clustersOf(
   io: CommandIo,
 ): ReadScenario[] {
   const source = file === undefined ? { text: initTemplate('capacity'), files: {} } : undefined;
+  const set = options.set.filter((one) => !NAME_OF_FLAG.test(one));
   return (source ? clustersOfProfile : clustersOfFile)(options, (first) => {
-    const input = { ...options, source, set: [...first, ...options.set] };
+    const input = { ...options, source, set: [...first, ...set] };
     return scenarioReader('size', file ?? 'the capacity template', input, io);
   });
 }
@@ -66,8 +67,25 @@ function refuseGivenHosts(set: readonly string[], io: CommandIo): void {
   const toCheck = `To check these:${runs.join('')}`;
   throw refusal(
     `size chooses the hosts and their disks, so it does not take ${given}`,
-    `${/^(hosts|sites)=/.test(given) ? 'Use --hosts for their number. ' : ''}${toCheck}`,
+    `${given.startsWith('sites=') ? 'Use --hosts for their number. ' : ''}${toCheck}`,
   );
+}
+
+/** `size` has flags for these names, which can also take a list. */
+const NAME_OF_FLAG = /^(nodes|hosts|profile)=(\w.*)$/s;
+
+/** Treats `-s hosts=1` as `--hosts 1`. The settings stay, for the command that repeats the plan. */
+function readNamesAsFlags(command: Command): void {
+  for (const setting of command.opts<{ set: string[] }>().set) {
+    const [, name, value] = NAME_OF_FLAG.exec(setting) ?? [];
+    const option = command.options.find((one) => one.name() === name);
+    try {
+      if (option?.parseArg) command.setOptionValue(name, option.parseArg(value, undefined));
+    } catch (error) {
+      if (!(error instanceof InvalidArgumentError)) throw error;
+      command.error(`error: -s ${setting} is invalid. ${error.message}`);
+    }
+  }
 }
 
 function sizeCommand(
@@ -159,6 +177,7 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
         ['size my.yaml --grow 3 --headroom 50%', 'hosts for three times the cluster'],
       ]),
     )
+    .hook('preAction', readNamesAsFlags)
     .action(async (file: string | undefined, options) => {
       await finish(sizeCommand(file, placesOf(options, SIZE_FOLDER), io));
     });

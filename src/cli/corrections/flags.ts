@@ -31,7 +31,7 @@ function readingsOf(flag: Flag, known: readonly string[]): Flag[] {
 
 /** Whether a setting has a short name for what `size` chooses itself. */
 export function setsHosts(setting: string): boolean {
-  return /^((instance|cores|memory|disk)=|hosts=\d|sites=.*\+)/.test(setting);
+  return /^((instance|cores|memory|disk)=|sites=.*\+)/.test(setting);
 }
 
 /** `size` chooses the hosts, so given ones are a question for `run`. There is one for each size. */

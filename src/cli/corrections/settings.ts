@@ -16,14 +16,6 @@ const DEPTH_MAX = 3;
 const CHECKED_MAX = 24;
 const CORRECTIONS_MAX = 8;
 
-/** The flags for which users write a setting. */
-const FLAG_OF_NAME: ReadonlyMap<string, string> = new Map([
-  ['nodes', 'nodes'],
-  ['workers', 'nodes'],
-  ['nodecount', 'nodes'],
-  ['seeds', 'seeds'],
-]);
-
 const settingOf = ({ path, value }: SettingReading): string => `${path}=${value}`;
 
 function readingOf(setting: string): SettingReading {
@@ -110,15 +102,15 @@ interface Candidate extends Correction {
   readonly set: readonly string[];
 }
 
+/** Users write `seeds` as a setting, but it is a flag. */
 function asFlag(candidate: Candidate, wrong: string): Candidate[] {
   const { path, value } = readingOf(wrong);
-  const name = FLAG_OF_NAME.get(path.toLowerCase());
   const isSetting = candidate.line.valuesOf('set').includes(wrong);
   const count = value.replace(/[.,](?=\d{3}\b)/g, '').replace(/k$/i, '000');
-  if (name === undefined || !isSetting || !/^\d+$/.test(count)) return [];
+  if (path.toLowerCase() !== 'seeds' || !isSetting || !/^\d+$/.test(count)) return [];
   const line = candidate.line
     .mapFlags((flag) => (flag.name === 'set' && flag.value === wrong ? [] : flag))
-    .with({ [name]: count });
+    .with({ seeds: count });
   return [{ ...candidate, line, set: candidate.set.filter((one) => one !== wrong) }];
 }
 

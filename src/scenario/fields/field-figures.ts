@@ -56,7 +56,7 @@ const GROUPS: readonly FieldFigures[] = [
     topics: ['storage'],
   },
   {
-    fields: 'lose down faults randomFaults availability',
+    fields: 'lose down stall faults randomFaults availability',
     figures: [...HARM, 'leases_lost'],
     topics: ['requests'],
   },
@@ -77,7 +77,7 @@ const GROUPS: readonly FieldFigures[] = [
     topics: [],
   },
   {
-    fields: `${ANY}(leader-elect|leaderElection)${ANY}`,
+    fields: `lease ${ANY}(leader-elect|leaderElection)${ANY}`,
     figures: ['controller_manager_after', 'scheduler_after', 'leases_lost'],
     topics: ['requests'],
   },
@@ -97,7 +97,7 @@ const GROUPS: readonly FieldFigures[] = [
     topics: [],
   },
   {
-    fields: `kubernetes.(cloudControllerManager|clusterAutoscaler) kubernetes.nodeGroups${ANY}.(kubelet|runtime|images|networkPlugin)`,
+    fields: `kubeletQps kubernetes.(cloudControllerManager|clusterAutoscaler) kubernetes.nodeGroups${ANY}.(kubelet|runtime|images|networkPlugin)`,
     figures: PODS,
     topics: ['nodes', 'cloud', 'pods'],
   },
@@ -112,7 +112,7 @@ const GROUPS: readonly FieldFigures[] = [
     topics: [],
   },
   {
-    fields: 'hosts instance cores memory pods requests kubernetes',
+    fields: 'nodes profile hosts instance cores memory pods requests kubernetes',
     figures: [...USE, 'write_p99', 'list_mean'],
     topics: [],
   },

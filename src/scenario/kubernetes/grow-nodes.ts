@@ -10,7 +10,8 @@ export const CONTROL_PLANE_ROLES: readonly string[] = [
 ];
 
 /** The fields that parsed and resolved node groups share. */
-interface Group extends Pick<NodeGroupScenario, 'count' | 'labels'> {
+export interface GrownGroup extends Pick<NodeGroupScenario, 'count'> {
+  readonly labels: Readonly<Record<string, unknown>>;
   readonly taints: readonly { readonly key: string }[];
 }
 
@@ -20,7 +21,7 @@ export function cloneName(name: string, clone: number): string {
 }
 
 /** The groups that grow. In a cluster without workers, the control-plane nodes are the workers. */
-export function workerGroups<T extends Group>(groups: readonly T[]): readonly T[] {
+export function workerGroups<T extends GrownGroup>(groups: readonly T[]): readonly T[] {
   const workers = groups.filter(({ labels, taints }) =>
     CONTROL_PLANE_ROLES.every(
       (role) => !(role in labels) && taints.every(({ key }) => key !== role),
@@ -30,7 +31,7 @@ export function workerGroups<T extends Group>(groups: readonly T[]): readonly T[
 }
 
 /** Each group's node count. Rounding errors carry over, and at least one worker remains. */
-export function grownCounts(groups: readonly Group[], factor: number): number[] {
+export function grownCounts(groups: readonly GrownGroup[], factor: number): number[] {
   const workers = new Set(workerGroups(groups));
   const grown = (nodes: number): number => Math.max(Math.min(1, nodes), Math.round(nodes * factor));
   let nodes = 0;

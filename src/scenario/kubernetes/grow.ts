@@ -11,6 +11,7 @@ import { NODES_IN_ALL_MAX, PODS_IN_ALL_MAX } from '../derived/size-limits.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
 import type { Checker } from '../reader/checker.ts';
 import { grownAgent, grownLoad, scaledCount } from './grow-load.ts';
+import type { GrownGroup } from './grow-nodes.ts';
 import { grownGroups, nodeClones, workerGroups } from './grow-nodes.ts';
 import { clonesOf } from './grow-objects.ts';
 import { isWithinLimits } from './limits.ts';
@@ -125,7 +126,10 @@ export function withGrownPreload(scenario: Scenario): Scenario {
 }
 
 /** The factor that gives a cluster this total node count; null if there is none. */
-export function growthTo({ nodeGroups }: KubernetesScenario, nodes: number): number | null {
+export function growthTo(
+  { nodeGroups }: { readonly nodeGroups: readonly GrownGroup[] },
+  nodes: number,
+): number | null {
   const workers = totalNodes(workerGroups(nodeGroups));
   const wanted = nodes - (totalNodes(nodeGroups) - workers);
   return workers > 0 && wanted > 0 ? wanted / workers : null;

@@ -13,16 +13,29 @@ export function hasSetting(node: DocumentNode): boolean {
   );
 }
 
+/** The fields of `kubernetes` whose `extraArgs` have this flag. */
+function ownersOf(flag: string, { kubernetes }: Scenario): string[] {
+  return Object.entries(kubernetes?.written ?? {}).flatMap(([owner, fields]) =>
+    flag in Object(Object(fields).extraArgs) ? owner : [],
+  );
+}
+
 /** The flags of an `extraArgs` that a setting gives, and that no model follows. */
 export function idleFlagNotes({ node, path }: WrittenField, scenario: Scenario): FieldNote[] {
   const listed = flagsWithoutEffectIn(scenario);
   const owner = path.split('.').at(-2) ?? '';
   return (node.kind === 'map' ? node.entries : []).flatMap(({ key, value }): FieldNote[] => {
-    const name = unreadFlagName(owner, key);
-    const isIdle =
-      listed.includes(name) ||
-      (value.kind === 'scalar' && listed.includes(`${name}=${value.text}`));
-    if (!isIdle || !hasSetting(value)) return [];
+    const isIdleIn = (one: string): boolean => {
+      const name = unreadFlagName(one, key);
+      return (
+        listed.includes(name) ||
+        (value.kind === 'scalar' && listed.includes(`${name}=${value.text}`))
+      );
+    };
+    // A flag that components share has an effect if one of them follows it.
+    const isShared = value.span.source.file.startsWith(`-s ${key}=`);
+    const owners = [owner, ...(isShared ? ownersOf(key, scenario) : [])];
+    if (!owners.every(isIdleIn) || !hasSetting(value)) return [];
     return [{ path: `${path}.${key}`, kind: 'without-effect', text: '', isSet: true }];
   });
 }

@@ -7,7 +7,6 @@ import { defaultWarmupNs } from '../resolve/build.ts';
 import { AUTO_HORIZON_NS } from '../resolve/horizon.ts';
 import type { Group } from '../schema/field.ts';
 import { inOwnUnit, pathsOf } from '../short-names/components.ts';
-import { fittingElectionTimeout, HEARTBEAT_PATH } from '../short-names/links.ts';
 import {
   type Expansion,
   type FieldValue,
@@ -16,13 +15,14 @@ import {
   type ShortNameContext,
   ShortValueError,
 } from '../short-names/short-name.ts';
+import { fittingElectionTimeout, HEARTBEAT_PATH } from '../short-names/timers.ts';
 import type { DocumentNode, MapNode } from '../syntax/document.ts';
 import { isInside } from '../syntax/field-path.ts';
-import { textAt, textOf } from '../syntax/nodes.ts';
+import { nodeAt, textAt, textOf } from '../syntax/nodes.ts';
 import type { SourceSpan } from '../syntax/problem.ts';
 import { mapNode, scalar } from './axis-text.ts';
 import { lostWaits } from './lost-waits.ts';
-import { inOrder, type NamedSetting, namedSetting } from './named-settings.ts';
+import { inOrder, type NamedSetting, namedSettings } from './named-settings.ts';
 import { setAtPath } from './path.ts';
 import type { Setting } from './sweep.ts';
 import { onlyIn } from './tree-changes.ts';
@@ -81,6 +81,7 @@ function contextOf(
       const other = all.findLast(({ short }) => short?.name === name);
       return other && textOf(other.value);
     },
+    finalAt: (field) => all.findLast(({ path }) => path === field)?.value ?? nodeAt(tree, field),
     isNamed: (field) => all.some(({ component }) => component?.path === field),
     isFile: (file) => 'text' in read(file, undefined, 'disk'),
     note: (kind, text) => reader.note({ path: setting.path, kind, text, isSet: true }),
@@ -226,7 +227,7 @@ export function applySettings(
   axes: readonly Setting[] = [],
 ): MapNode {
   const applier = new SettingsApplier(root, group, reader);
-  const named = settings.flatMap((one) => namedSetting(one, root, group, reader) ?? []);
+  const named = settings.flatMap((one) => namedSettings(one, root, group, reader));
   applier.apply(inOrder(named));
   const { tree } = applier;
   const repairs = lostWaits(root, tree);

@@ -1,8 +1,9 @@
 /** Lists what a command's settings name, so that the description of a cluster can show it. */
+
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { benchmarkOf } from '../derived/benchmark.ts';
 import { isFieldPath } from '../help/explain.ts';
-import { inOwnUnit, isRunIn, settingsNamed } from '../short-names/components.ts';
+import { inOwnUnit, isRunIn, settingsNamed, sharing } from '../short-names/components.ts';
 import { type GivenOfDisk, givenOfDisk } from '../short-names/disk-value.ts';
 import { shortNameOf } from '../short-names/table.ts';
 
@@ -34,9 +35,14 @@ export function askedIn(
   );
   const settings = [...values].flatMap(([path, value]) => {
     const named = shortNameOf(path) || isFieldPath(path) ? [] : settingsNamed(path);
-    return named
-      .filter((one) => isRunIn(one, scenario))
-      .map((one) => ({ component: one.component, name: one.name, value: inOwnUnit(one, value) }));
+    return sharing(
+      named.filter((one) => isRunIn(one, scenario)),
+      scenario.kubernetes?.version ?? '',
+    ).map((one) => ({
+      component: one.component,
+      name: one.name,
+      value: inOwnUnit(one, value),
+    }));
   });
   return {
     shortNames: [...values.keys()].filter(shortNameOf),

@@ -1,8 +1,14 @@
 /** Tells what the name of each setting means, and in which order the settings apply. */
+
 import { fullPath } from '../benchmark/short-names.ts';
 import type { Reader } from '../reader/read.ts';
 import type { Group } from '../schema/field.ts';
-import { type ComponentSetting, isInScenario, settingsNamed } from '../short-names/components.ts';
+import {
+  type ComponentSetting,
+  isInScenario,
+  settingsIn,
+  settingsNamed,
+} from '../short-names/components.ts';
 import type { ShortName } from '../short-names/short-name.ts';
 import { SHORT_NAMES, shortNameOf } from '../short-names/table.ts';
 import type { MapNode } from '../syntax/document.ts';
@@ -17,25 +23,30 @@ export interface NamedSetting extends Setting {
   readonly replaced?: readonly string[];
 }
 
-/** Undefined after an error. A field comes first, then a benchmark's variable. */
-export function namedSetting(
+/**
+ * A field comes first, then a benchmark's variable. A flag that components share gives a setting
+ * for each, and an error gives none.
+ */
+export function namedSettings(
   setting: Setting,
   root: MapNode,
   group: Group,
   reader: Reader,
-): NamedSetting | undefined {
+): NamedSetting[] {
   const { path, value, span } = setting;
-  if (fullPath(root, path) !== path && !reader.options.notVariables?.includes(path)) return setting;
+  if (fullPath(root, path) !== path && !reader.options.notVariables?.includes(path))
+    return [setting];
   // `hosts` is also a list of the scenario.
   const isOfList = path === 'hosts' && (value.kind !== 'scalar' || value.isNull);
   const short = isOfList ? undefined : shortNameOf(path);
-  if (short !== undefined) return { ...setting, short };
+  if (short !== undefined) return [{ ...setting, short }];
   const isVariableName = fullPath(root, path) !== path;
-  if (!isVariableName && 'root' in setAtPath(root, group, path, value, span)) return setting;
+  if (!isVariableName && 'root' in setAtPath(root, group, path, value, span)) return [setting];
   const named = settingsNamed(path);
-  if (named.length === 0) return setting;
+  if (named.length === 0) return [setting];
   const present = named.filter((one) => isInScenario(one, root));
-  if (present.length === 1) return { ...setting, component: present[0] };
+  const shared = settingsIn(root, path);
+  if (shared.length > 0) return shared.map((component) => ({ ...setting, component }));
   const owners = (present.length > 0 ? present : named)
     .map(({ component }) => component)
     .join(', ');
@@ -46,7 +57,7 @@ export function namedSetting(
   const hint =
     present.length > 0 ? `name one, as in ${present[0].component}.${present[0].name}` : '';
   reader.problem('WT1502', path, span, message, { hint });
-  return undefined;
+  return [];
 }
 
 const rankOf = ({ short }: NamedSetting): number | undefined => short && SHORT_NAMES.indexOf(short);

@@ -4,11 +4,13 @@
  */
 
 import { NS_PER_MS } from '../../../engine/core/index.ts';
-import { NODE_FIELD_NAMES } from '../../../spec/limits/index.ts';
+import { hasFlag, NODE_FIELD_NAMES } from '../../../spec/limits/index.ts';
+import { minorVersion } from '../../../spec/objects/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
 import { etcdFlags } from '../components/etcd-flags.ts';
 import { COMPONENT_OF_FIELD, flagNamesOf } from '../components/kubernetes-flags.ts';
+import { kubernetesFields } from '../fields/kubernetes.ts';
 import { scenarioGroup } from '../fields/scenario.ts';
 import { allPaths } from '../help/explain.ts';
 import type { Field } from '../schema/field.ts';
@@ -133,6 +135,34 @@ export function settingsNamed(written: string): ComponentSetting[] {
         (end) => fold(start + end) === wanted,
       ),
     ),
+  );
+}
+
+const CONTROL_PLANE = [
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'cloud-controller-manager',
+];
+
+/** Of several components with a name, those of the control plane get it, if their version has it. */
+export function sharing(
+  present: readonly ComponentSetting[],
+  version: string,
+): readonly ComponentSetting[] {
+  if (present.length === 1) return present;
+  return present.filter(
+    ({ component, name }) =>
+      CONTROL_PLANE.includes(component) && hasFlag(component, name, minorVersion(version)),
+  );
+}
+
+/** The settings of a scenario's components that a name sets. Empty if that is unclear. */
+export function settingsIn(tree: MapNode, name: string): readonly ComponentSetting[] {
+  const present = settingsNamed(name).filter((one) => isInScenario(one, tree));
+  return sharing(
+    present,
+    textAt(tree, 'kubernetes.version') || `${kubernetesFields.version.default}`,
   );
 }
 

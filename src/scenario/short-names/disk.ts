@@ -6,7 +6,7 @@ import { OF_ONE_FSYNC } from '../resolve/disks.ts';
 import type { DocumentNode, MapNode } from '../syntax/document.ts';
 import { entriesAt, itemsAt, textAt, textOf } from '../syntax/nodes.ts';
 import { type DiskValue, disksIn } from './disk-value.ts';
-import { memberHosts, memberNames, onEveryDisk } from './hosts.ts';
+import { memberHosts, memberNames, onEveryDisk, ownInstances } from './hosts.ts';
 import type { Expansion, FieldValue, ShortName, ShortNameContext } from './short-name.ts';
 
 type DiskFields = Record<string, FieldValue | undefined>;
@@ -74,14 +74,25 @@ function expand(text: string, context: ShortNameContext): Expansion {
   const [first] = disks;
   if ((first.type ?? first.fsync) === undefined) return onEveryDisk(tree, first.limits);
   const before = logDisk(tree);
+  // The instance of a member's host stays, whatever its disk is.
+  const instances = Object.fromEntries(
+    [...ownInstances(tree)].map(([member, instance]) => [
+      `etcd.overrides${pathStep(member)}.disk.instance`,
+      instance,
+    ]),
+  );
   if (disks.length === 1)
-    return { ...withoutOwnDisks(tree), 'etcd.disk': diskFields(first, before, context) };
+    return {
+      ...withoutOwnDisks(tree),
+      'etcd.disk': diskFields(first, before, context),
+      ...instances,
+    };
   const own = disks.map((disk, i) => [
     `etcd.overrides${pathStep(members[i])}.disk`,
     diskFields(disk, before, context),
   ]);
   // A member's disk would inherit the limits of `etcd.disk`.
-  return { ...withoutOwnDisks(tree), 'etcd.disk': {}, ...Object.fromEntries(own) };
+  return { ...withoutOwnDisks(tree), 'etcd.disk': {}, ...Object.fromEntries(own), ...instances };
 }
 
 export const DISK: ShortName = {

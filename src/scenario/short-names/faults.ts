@@ -1,24 +1,34 @@
-/** The short names for faults: something is lost or down, or a clock is wrong. */
+/** The short names for faults: something is lost or down, a disk stalls, or a clock is wrong. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { ALL_HOSTS } from '../../../spec/objects/index.ts';
 import { formatUnit, valueOfUnit } from '../../../spec/units/index.ts';
 import type { MapNode } from '../syntax/document.ts';
 import { itemsAt, textAt, textOf } from '../syntax/nodes.ts';
-import { HOST_WORDS, memberHosts, planeHosts } from './hosts.ts';
+import { HOST_WORDS, hostsOf, memberHosts, memberNames, perHost, planeHosts } from './hosts.ts';
 import {
   type Expansion,
   hasKubernetes,
   ifReadable,
+  inGroups,
   type ShortName,
   type ShortNameContext,
   ShortValueError,
 } from './short-name.ts';
-import { countOf, quantityOf, readParts, required, spellings } from './value-parts.ts';
+import {
+  countOf,
+  isOfKind,
+  partsOf,
+  quantityOf,
+  readParts,
+  required,
+  spellings,
+} from './value-parts.ts';
 
 export const REJECTED_CALLS = 'apiserver_request_total{code="401"}';
 export const SKEW_NAME = 'wavetank-skew';
 export const OUTAGE_NAME = 'outage';
+export const STALL_NAME = 'stall';
 const NODE_WORDS = 'nodes worker workers workerNode';
 const LOSSES = spellings({
   host: HOST_WORDS.join(' '),
@@ -27,12 +37,9 @@ const LOSSES = spellings({
   node: NODE_WORDS,
 });
 const CLOCKS = spellings({ host: 'master', node: 'worker', all: 'allHosts' });
+const STALLED = spellings({ all: 'allHosts', leader: 'etcdLeader', followers: '' });
 const FOREVER = spellings({ forever: 'forForever' });
 const DIRECTIONS = spellings({ ahead: 'forward fast', behind: 'back backward backwards slow' });
-
-function hostsOf(tree: MapNode): string[] {
-  return hasKubernetes(tree) ? planeHosts(tree) : [...new Set(memberHosts(tree))];
-}
 
 function firstNode(tree: MapNode): string {
   const [group] = itemsAt(tree, 'kubernetes.nodeGroups');
@@ -156,8 +163,20 @@ function tokenClients({ tree, start }: ShortNameContext): Expansion {
   };
 }
 
-function expandSkew(text: string, context: ShortNameContext): Expansion {
-  const { tree, start } = context;
+/** A fault for each host whose value is not zero. `fieldsOf` gets the host and its value. */
+function faultsPerHost(
+  name: string,
+  each: readonly [host: string, value: string][],
+  fieldsOf: (host: string, value: string) => Expansion,
+): Expansion {
+  const faults = each
+    .map(([host, value]) => [host, quantityOf(value, 'duration')])
+    .filter(([, value]) => Number.parseFloat(value) !== 0)
+    .map(([host, value], i) => inGroups([`faults.+${name}-${i + 1}`], fieldsOf(host, value)));
+  return Object.assign({}, ...faults);
+}
+
+function clockStep(text: string, { tree, start }: ShortNameContext): Expansion {
   const { lasts, where, direction, size } = readParts(text, (parts) => {
     parts.skip('on');
     return {
@@ -170,24 +189,37 @@ function expandSkew(text: string, context: ShortNameContext): Expansion {
   const step = required(size, 'a step, such as 90s');
   if (direction !== undefined && /^[+-]/.test(step))
     throw new ShortValueError(`the sign of \`${step}\` and a word both give the direction`);
-  const fault = `faults.+${SKEW_NAME}`;
   const [first, all] = hasKubernetes(tree)
     ? [planeHosts(tree)[0], ALL_HOSTS]
     : ['etcd/0', 'etcd/all'];
-  return {
-    [`${fault}.at`]: start,
-    [`${fault}.clockStep`]:
-      where === 'node' ? `node/${firstNode(tree)}` : where === 'all' ? all : first,
-    [`${fault}.by`]: direction === 'behind' ? `-${step}` : step,
-    [`${fault}.for`]: lasts ?? null,
-    ...(hasKubernetes(tree) && tokenClients(context)),
-  };
+  return inGroups([`faults.+${SKEW_NAME}`], {
+    at: start,
+    clockStep: where === 'node' ? `node/${firstNode(tree)}` : where === 'all' ? all : first,
+    by: direction === 'behind' ? `-${step}` : step,
+    for: lasts ?? null,
+  });
+}
+
+/** A slash can also stand between the parts of one value, as in `90s/node`. */
+function durationsPerHost(text: string, tree: MapNode): ReturnType<typeof perHost> {
+  const areDurations = partsOf(text).every((part) => isOfKind(part, 'duration'));
+  return areDurations ? perHost(text, tree) : undefined;
+}
+
+function expandSkew(text: string, context: ShortNameContext): Expansion {
+  const { tree, start } = context;
+  const each = durationsPerHost(text, tree);
+  const steps = each
+    ? faultsPerHost(SKEW_NAME, each, (host, by) => ({ at: start, clockStep: host, by }))
+    : clockStep(text, context);
+  return { ...steps, ...(hasKubernetes(tree) && tokenClients(context)) };
 }
 
 export const SKEW: ShortName = {
   name: 'skew',
-  examples: ['90s', '-90s', '-45m:node', '2h:all:for:2m'],
-  description: 'steps the clock of the first host, of all or of a node, for good or for a time',
+  examples: ['90s', '-90s', '-45m:node', '2h:all:for:2m', '0s/90s/-5s'],
+  description:
+    'steps the clock of the first host, of each, of all or of a node, for good or for a time',
   guesses: ['clock', 'drift', 'offset', 'ntp'],
   qualifiers: ['time'],
   units: [
@@ -197,4 +229,47 @@ export const SKEW: ShortName = {
   ],
   isOfRun: true,
   expand: expandSkew,
+};
+
+function expandStall(text: string, { tree, start }: ShortNameContext): Expansion {
+  const each = durationsPerHost(text, tree);
+  const members = memberNames(tree);
+  if (each !== undefined) {
+    const memberOn = (host: string): string =>
+      required(members[memberHosts(tree).indexOf(host)], `an etcd member on ${host}`);
+    const stallOf = (host: string, lasts: string): Expansion => ({
+      at: start,
+      stallDisk: memberOn(host),
+      for: lasts,
+    });
+    return faultsPerHost(STALL_NAME, each, stallOf);
+  }
+  const { which = 'all', lasts } = readParts(text, (parts) => {
+    parts.skip('on', 'for');
+    return {
+      which: parts.choice(STALLED, 'the disk'),
+      lasts: parts.one('duration', 'the time'),
+    };
+  });
+  const fields = {
+    at: start,
+    stallDisk: `etcd/${which}`,
+    for: required(lasts, 'a time, such as 5s'),
+  };
+  return inGroups([`faults.+${STALL_NAME}`], fields);
+}
+
+export const STALL: ShortName = {
+  name: 'stall',
+  examples: ['12s', '5s:leader', '5s:followers', '0s/12s/12s'],
+  description:
+    "stalls etcd's disks for this time: all, the leader's, the followers', or each host's",
+  guesses: ['stalls', 'freeze', 'hang', 'stallDisk'],
+  qualifiers: ['disk', 'etcd', 'io', 'storage'],
+  units: [
+    ['s', 0, 600],
+    ['ms', 100, 1e5],
+  ],
+  isOfRun: true,
+  expand: expandStall,
 };

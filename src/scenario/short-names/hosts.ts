@@ -1,12 +1,15 @@
 /** The short names for the hosts of the control plane: their number and their size. */
 
+import { pathStep } from '../../../spec/limits/index.ts';
 import { baselineSpeed } from '../fields/cpu-speed.ts';
 import { etcdFields } from '../fields/etcd.ts';
 import { controlPlaneFields } from '../fields/kubernetes.ts';
+import type { InstanceType } from '../hardware/instances.ts';
 import { instanceNames, instanceType, spelledInstance } from '../hardware/instances.ts';
 import type { DocumentNode, MapNode } from '../syntax/document.ts';
 import { typosOf } from '../syntax/nearest.ts';
 import { entriesAt, itemsAt, nodeAt, textAt } from '../syntax/nodes.ts';
+import type { ShortNameContext } from './short-name.ts';
 import {
   type Expansion,
   type FieldValue,
@@ -52,6 +55,22 @@ export function memberHosts(tree: MapNode): string[] {
   );
 }
 
+/** The hosts of the control plane, or of etcd alone. */
+export function hostsOf(tree: MapNode): string[] {
+  return hasKubernetes(tree) ? planeHosts(tree) : [...new Set(memberHosts(tree))];
+}
+
+/** Splits `a/b/c` into each host with its value. Undefined for one value. */
+export function perHost(text: string, tree: MapNode): [host: string, value: string][] | undefined {
+  const values = text.split('/').map((one) => one.trim());
+  if (values.length === 1) return undefined;
+  const hosts = hostsOf(tree);
+  if (values.length === hosts.length) return hosts.map((host, i) => [host, values[i]]);
+  throw new ShortValueError(`${values.length} values do not fit ${hosts.length} hosts`, {
+    hint: 'give one value for all hosts, or one for each',
+  });
+}
+
 function listedHosts(tree: MapNode): string[] {
   return itemsAt(tree, 'hosts').map((host) => textAt(host, 'name'));
 }
@@ -65,6 +84,33 @@ function onEveryHost(tree: MapNode, fields: Expansion): Expansion {
   );
   const groups = [...(planes.length > 0 ? [PLANE] : []), ...own.map((host) => `hosts.+${host}`)];
   return inGroups(groups, fields);
+}
+
+/** A listed host takes nothing from `controlPlane`, so a new entry repeats those fields. */
+function planeFields(host: string, { tree, finalAt }: ShortNameContext): Expansion {
+  const index = planeHosts(tree).indexOf(host);
+  if (index < 0 || listedHosts(tree).includes(host)) return {};
+  const list = finalAt(`${PLANE}.zones`);
+  const zones = list?.kind === 'list' ? list.items : [];
+  return {
+    cores: finalAt(`${PLANE}.cores`) ?? `${controlPlaneFields.cores.default}`,
+    memory: finalAt(`${PLANE}.memory`) ?? `${controlPlaneFields.memory.default}`,
+    ...(zones.length > 0 && { zone: zones[index % zones.length] }),
+  };
+}
+
+/** `fieldsOf` reads one value, which is for all hosts or for one of them. */
+function onHosts(
+  text: string,
+  context: ShortNameContext,
+  fieldsOf: (value: string) => Expansion,
+): Expansion {
+  const each = perHost(text, context.tree);
+  if (each === undefined) return onEveryHost(context.tree, fieldsOf(text));
+  const own = each.map(([host, value]) =>
+    inGroups([`hosts.+${host}`], { ...planeFields(host, context), ...fieldsOf(value) }),
+  );
+  return Object.assign({}, ...own);
 }
 
 /** Drops the entries beyond `count`. If each of `before` has an entry, new ones copy the last. */
@@ -137,46 +183,87 @@ export const HOSTS: ShortName = {
   expand: (text, { tree }) => hostCount(tree, countOf(text, ...HOST_WORDS)),
 };
 
-/** Sets fields of etcd's disks. A member can use a disk of its host, which then gets them. */
-export function onEveryDisk(tree: MapNode, fields: Expansion): Expansion {
-  const ofHosts = itemsAt(tree, 'hosts').flatMap((host, i) =>
-    memberHosts(tree).includes(textAt(host, 'name'))
+/** The paths of the disks that `hosts` gives these hosts. */
+function listedDisks(tree: MapNode, hosts: readonly string[]): string[] {
+  return itemsAt(tree, 'hosts').flatMap((host, i) =>
+    hosts.includes(textAt(host, 'name'))
       ? itemsAt(host, 'disks').map((_, disk) => `hosts[${i}].disks[${disk}]`)
       : [],
   );
+}
+
+/** Sets fields of etcd's disks. A member can use a disk of its host, which then gets them. */
+export function onEveryDisk(tree: MapNode, fields: Expansion): Expansion {
+  const ofHosts = listedDisks(tree, memberHosts(tree));
   const isUsed = textAt(tree, 'etcd.disk') !== '' || textAt(tree, 'etcd.disk.use') !== '';
   return inGroups(isUsed ? ofHosts : ['etcd.disk', ...ofHosts], fields);
 }
 
+/** For each member, the paths of the disks that only it has. */
+function ownDisks(tree: MapNode): string[][] {
+  const hosts = memberHosts(tree);
+  return memberNames(tree).map((member, i) => {
+    const listed = listedDisks(tree, [hosts[i]]);
+    return listed.length > 0 ? listed : [`etcd.overrides${pathStep(member)}.disk`];
+  });
+}
+
+/** The instance type of each member's host, by member; empty if they are all alike. */
+export function ownInstances(tree: MapNode): Map<string, string> {
+  const hosts = memberHosts(tree);
+  const each = memberNames(tree).map((member, i): [string, string] => {
+    const host = itemsAt(tree, 'hosts').find((one) => textAt(one, 'name') === hosts[i]);
+    const ofHost = textAt(itemsAt(host, 'disks')[0], 'instance');
+    return [member, ofHost || textAt(tree, `etcd.overrides.${member}.disk.instance`)];
+  });
+  const differ = each.some(([, instance]) => instance !== each[0][1]);
+  return new Map(differ ? each.filter(([, instance]) => instance !== '') : []);
+}
+
+function knownInstance(text: string): InstanceType {
+  const type = instanceType(spelledInstance(text));
+  if (type !== null) return type;
+  // Another family is other hardware, however similar its name is.
+  const familyOf = (name: string): string => name.toLowerCase().replace(/\.[^.]*$/, '');
+  const ofFamily = instanceNames().filter((name) => familyOf(name) === familyOf(text));
+  throw new ShortValueError(`there is no instance type \`${text}\``, {
+    found: text,
+    typos: typosOf(text, ofFamily),
+    hint: 'give only the name of the type; for other hosts, set cores and memory',
+  });
+}
+
+/** An instance also limits the disks that are attached to it. */
+function instanceDisks(text: string, tree: MapNode): Expansion {
+  const each = perHost(text, tree);
+  if (each === undefined) return onEveryDisk(tree, { instance: spelledInstance(text) });
+  const [ofHost, hosts] = [new Map(each), memberHosts(tree)];
+  const own = ownDisks(tree).map((disks, i) => {
+    const value = ofHost.get(hosts[i]);
+    return value && inGroups(disks, { instance: spelledInstance(value) });
+  });
+  return Object.assign({}, ...own);
+}
+
 export const INSTANCE: ShortName = {
   name: 'instance',
-  examples: ['m5.xlarge', 'n2-standard-4', 'Standard_D4s_v5'],
-  description: 'instance type of those hosts; a burstable one runs at its baseline',
+  examples: ['m5.xlarge', 'n2-standard-4', 'Standard_D4s_v5', 'm5.xlarge/m5.xlarge/t3.medium'],
+  description: 'instance type of those hosts, or of each; a burstable one runs at its baseline',
   guesses: ['instanceType', 'machine', 'machineType', 'vm', 'vmSize', 'flavor'],
   qualifiers: OF_HOSTS,
   comesFirst: true,
-  expand(text, { tree, hasFormerDefaults }) {
-    const instance = spelledInstance(text);
-    const type = instanceType(instance);
-    if (type === null) {
-      // Another family is other hardware, however similar its name is.
-      const familyOf = (name: string): string => name.toLowerCase().replace(/\.[^.]*$/, '');
-      const ofFamily = instanceNames().filter((name) => familyOf(name) === familyOf(text));
-      throw new ShortValueError(`there is no instance type \`${text}\``, {
-        found: text,
-        typos: typosOf(text, ofFamily),
-        hint: 'give only the name of the type; for other hosts, set cores and memory',
-      });
-    }
-    const { cores, memoryGiB, cpuBaseline } = type;
-    return {
-      ...onEveryDisk(tree, { instance }),
-      ...onEveryHost(tree, {
+  expand(text, context) {
+    const { tree, hasFormerDefaults } = context;
+    const sizes = onHosts(text, context, (value) => {
+      const type = knownInstance(value);
+      const { cores, memoryGiB, cpuBaseline } = type;
+      return {
         cores,
         memory: `${memoryGiB}GiB`,
         ...(cpuBaseline < 1 && { cpuSpeed: hasFormerDefaults ? cpuBaseline : baselineSpeed(type) }),
-      }),
-    };
+      };
+    });
+    return { ...instanceDisks(text, tree), ...sizes };
   },
 };
 
@@ -184,30 +271,32 @@ const CORE_WORDS = ['core', 'cores', 'cpu', 'cpus', 'vcpu', 'vcpus'];
 
 export const CORES: ShortName = {
   name: 'cores',
-  examples: ['4'],
-  description: 'vCPUs of each host',
+  examples: ['4', '4/4/2'],
+  description: 'vCPUs of all hosts, or of each',
   guesses: CORE_WORDS,
   qualifiers: OF_HOSTS,
-  expand: (text, { tree }) =>
-    onEveryHost(tree, { cores: quantityOf(text, 'number', ...CORE_WORDS) }),
+  expand: (text, context) =>
+    onHosts(text, context, (value) => ({ cores: quantityOf(value, 'number', ...CORE_WORDS) })),
 };
+
+function memoryOf(text: string): Expansion {
+  const memory = readParts(withMegabytes(partsOf(text)), (parts) => {
+    parts.skip('ram', 'memory');
+    // A bare number is bytes, of which the field refuses too few.
+    return parts.one('size', 'the memory') ?? parts.one('number', 'the memory');
+  });
+  return { memory: required(memory, 'a size') };
+}
 
 export const MEMORY: ShortName = {
   name: 'memory',
-  examples: ['16GiB'],
-  description: 'memory of each host',
+  examples: ['16GiB', '16GiB/16GiB/8GiB'],
+  description: 'memory of all hosts, or of each',
   guesses: ['ram', 'mem'],
   qualifiers: OF_HOSTS,
   units: [
     ['GiB', 0.5, 511],
     ['MiB', 512, 2e6],
   ],
-  expand(text, { tree }) {
-    const memory = readParts(withMegabytes(partsOf(text)), (parts) => {
-      parts.skip('ram', 'memory');
-      // A bare number is bytes, of which the field refuses too few.
-      return parts.one('size', 'the memory') ?? parts.one('number', 'the memory');
-    });
-    return onEveryHost(tree, { memory: required(memory, 'a size') });
-  },
+  expand: (text, context) => onHosts(text, context, memoryOf),
 };

@@ -1,11 +1,9 @@
 /** The short names for distance: sites, the links between them, and the link to the nodes. */
 
-import { NS_PER_MS } from '../../../engine/core/index.ts';
 import { ALL_NODES, CONTROL_PLANE } from '../../../spec/scenario/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
-import { modelledFlags } from '../components/etcd-flags.ts';
 import type { MapNode } from '../syntax/document.ts';
-import { itemsAt, nodeAt, textAt, textOf } from '../syntax/nodes.ts';
+import { itemsAt, textAt, textOf } from '../syntax/nodes.ts';
 import { HOST_WORDS, hostCount, memberHosts, planeHosts } from './hosts.ts';
 import {
   type Expansion,
@@ -19,12 +17,6 @@ import {
 import { countOf, quantityOf, readParts, required } from './value-parts.ts';
 
 const SITE_NAMES = [...'abcdefg'];
-/** etcd's tuning guide: the election timeout is at least ten heartbeats. */
-const HEARTBEATS_PER_ELECTION = 10;
-/** etcd refuses to start with fewer. */
-const HEARTBEATS_PER_ELECTION_MIN = 5;
-export const HEARTBEAT_PATH = 'etcd.extraArgs.heartbeat-interval';
-const ELECTION_PATH = 'etcd.extraArgs.election-timeout';
 /** Prometheus shows seconds. */
 const ROUND_TRIP_UNITS: readonly PlausibleUnit[] = [
   ['ms', 0.05, 1e4],
@@ -136,18 +128,28 @@ function onPairs(
   return Object.fromEntries(settings);
 }
 
-function betweenHosts(times: readonly FieldValue[], { tree, given }: ShortNameContext): Expansion {
+/** One value for all links between the sites, or one for each. Without `sites` there are three. */
+function betweenSites(
+  field: 'rtt' | 'loss',
+  values: readonly FieldValue[],
+  { tree, given }: ShortNameContext,
+): Expansion {
   const written = given('sites');
-  if (written === undefined && times.length === 1) return { 'network.peerRtt': times[0] };
   const sites = [...new Set(siteList(written ?? '3'))];
   const ends = sites.flatMap((from, i) => sites.slice(i + 1).map((to) => [from, to]));
-  if (times.length > 1 && times.length !== ends.length) {
-    throw new ShortValueError(`${times.length} round trips do not fit ${sites.length} sites`, {
+  if (values.length > 1 && values.length !== ends.length) {
+    const what = field === 'rtt' ? 'round trips' : 'losses';
+    throw new ShortValueError(`${values.length} ${what} do not fit ${sites.length} sites`, {
       hint: `give one for all, or one each for ${ends.map((two) => two.join('-')).join(', ')}`,
     });
   }
-  const pairs = ends.map((two, i) => [two, { rtt: times[i] ?? times[0] }] as const);
+  const pairs = ends.map((two, i) => [two, { [field]: values[i] ?? values[0] }] as const);
   return { ...(written === undefined && inSites(tree, sites)), ...onPairs(tree, pairs) };
+}
+
+function betweenHosts(times: readonly FieldValue[], context: ShortNameContext): Expansion {
+  const isOneSite = context.given('sites') === undefined && times.length === 1;
+  return isOneSite ? { 'network.peerRtt': times[0] } : betweenSites('rtt', times, context);
 }
 
 const OF_PEERS = [
@@ -183,49 +185,19 @@ export const RTT: ShortName = {
 
 export const LOSS: ShortName = {
   name: 'loss',
-  examples: ['1%'],
-  description: 'packet loss between the hosts, or between the sites',
+  examples: ['1%', '0%/5%/5%'],
+  description: 'packet loss between the hosts, or between the sites: a-b/a-c/b-c',
   guesses: ['packetLoss'],
   qualifiers: OF_PEERS,
   units: PERCENT,
-  expand: (text) => ({
-    'network.peerLoss': text === '0' ? text : quantityOf(text, 'percent', ...LOSS_WORDS),
-  }),
-};
-
-export const ELECTION_TIMEOUT: ShortName = {
-  name: 'electionTimeout',
-  examples: ['5s'],
-  description: "etcd's election timeout, with a tenth of it as the heartbeat interval",
-  guesses: ['election'],
-  qualifiers: ['etcd', 'raft'],
-  units: [
-    ['s', 0.1, 50],
-    ['ms', 100, 50_000],
-  ],
-  expand(text, { isNamed }) {
-    const timeoutMs = Math.round(valueOfUnit('duration', quantityOf(text, 'duration')) / NS_PER_MS);
-    const heartbeatMs = Math.max(1, Math.floor(timeoutMs / HEARTBEATS_PER_ELECTION));
-    return {
-      [ELECTION_PATH]: timeoutMs,
-      ...(!isNamed(HEARTBEAT_PATH) && { [HEARTBEAT_PATH]: heartbeatMs }),
-    };
+  expand(text, context) {
+    const losses = text
+      .split('/')
+      .map((one) => (one.trim() === '0' ? '0' : quantityOf(one, 'percent', ...LOSS_WORDS)));
+    if (losses.length > 1) return betweenSites('loss', losses, context);
+    return { 'network.peerLoss': losses[0] };
   },
 };
-
-/** Raises the default election timeout if etcd would not start with the heartbeat interval. */
-export function fittingElectionTimeout({ tree, note }: ShortNameContext): Expansion {
-  const heartbeatMs = Number(textAt(tree, HEARTBEAT_PATH));
-  const defaultMs = Number(modelledFlags['election-timeout'].value);
-  const isTooLong = HEARTBEATS_PER_ELECTION_MIN * heartbeatMs > defaultMs;
-  if (!isTooLong || nodeAt(tree, ELECTION_PATH) !== undefined) return {};
-  note(
-    'approximated',
-    `etcd does not start with heartbeats above ${defaultMs / HEARTBEATS_PER_ELECTION_MIN} ms and ` +
-      `its default election timeout, so election-timeout is ${HEARTBEATS_PER_ELECTION} heartbeats`,
-  );
-  return { [ELECTION_PATH]: HEARTBEATS_PER_ELECTION * heartbeatMs };
-}
 
 const TO_NODES = [ALL_NODES, CONTROL_PLANE];
 

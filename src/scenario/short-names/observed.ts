@@ -1,7 +1,7 @@
 /** The short names for a real cluster's figures, to which the profile is scaled. */
 import { valueOfUnit } from '../../../spec/units/index.ts';
 import { entriesAt, nodeAt, textAt, textOf } from '../syntax/nodes.ts';
-import { totalNodesIn } from './pods.ts';
+import { totalNodesIn } from './cluster.ts';
 import type { Expansion, ShortName, ShortNameContext } from './short-name.ts';
 import { quantityOf } from './value-parts.ts';
 

@@ -2,15 +2,14 @@
 
 import { valueOfUnit } from '../../../spec/units/index.ts';
 import { BURST_NAME } from '../kubernetes/grow.ts';
-import type { MapNode } from '../syntax/document.ts';
 import { entriesAt, itemsAt, nodeAt, textAt, textOf } from '../syntax/nodes.ts';
+import { totalNodesIn, writtenNodesIn } from './cluster.ts';
 import {
   type Expansion,
   ifReadable,
   inGroups,
   type ShortName,
   type ShortNameContext,
-  ShortValueError,
 } from './short-name.ts';
 import { countOf, quantityOf, readParts, required, spellings } from './value-parts.ts';
 
@@ -73,18 +72,6 @@ function created(kind: string, counts: Expansion, { start }: ShortNameContext): 
     [`${LOAD}.create.copies`]: counts.copies ?? null,
     [`${LOAD}.create.replicas`]: counts.replicas ?? null,
   };
-}
-
-function writtenNodesIn(tree: MapNode): number {
-  const groups = itemsAt(tree, 'kubernetes.nodeGroups');
-  const nodes = groups.reduce((sum, group) => sum + Number(textAt(group, 'count')), 0);
-  if (!(nodes > 0)) throw new ShortValueError('the cluster has no nodes');
-  return nodes;
-}
-
-/** The nodes after `kubernetes.grow`. */
-export function totalNodesIn(tree: MapNode): number {
-  return Math.round(writtenNodesIn(tree) * Number(textAt(tree, 'kubernetes.grow') || 1));
 }
 
 /** `kubernetes.grow` multiplies the nodes and the objects afterwards. */
@@ -243,4 +230,20 @@ export const CONTROLLER_QPS: ShortName = {
       `${CONTROLLER_FLAGS}.kube-api-burst`,
       context,
     ),
+};
+
+export const KUBELET_QPS: ShortName = {
+  name: 'kubeletQps',
+  examples: ['10'],
+  description: 'the same for each kubelet (default 50)',
+  guesses: ['kubeletRate', 'kubeletRateLimit'],
+  needsKubernetes: true,
+  expand(text, context) {
+    const any = 'kubernetes.nodeGroups[].kubelet';
+    const fields = rateLimit(text, `${any}.kubeAPIQPS`, `${any}.kubeAPIBurst`, context);
+    const own = itemsAt(context.tree, 'kubernetes.nodeGroups').flatMap((_, i) =>
+      Object.entries(fields).map(([path, value]) => [path.replace('[]', `[${i}]`), value]),
+    );
+    return Object.fromEntries(own);
+  },
 };

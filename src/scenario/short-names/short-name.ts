@@ -27,6 +27,8 @@ export interface ShortNameContext {
   readonly hasFormerDefaults?: boolean;
   /** The text of any short name, also of a later one, so that their order does not matter. */
   given(name: string): string | undefined;
+  /** A field as the last setting of its path gives it, also a later one, or else as in `tree`. */
+  finalAt(path: string): DocumentNode | undefined;
   /** Whether the user sets this field under its component's name. A derived value yields to it. */
   isNamed(path: string): boolean;
   /** Whether a measurement of a disk has this path. */

@@ -1,12 +1,15 @@
 /** The short names. Each works like a field, and stands for ordinary fields that go together. */
+
+import { NODES, PROFILE } from './cluster.ts';
 import { DISK } from './disk.ts';
-import { DOWN, LOSE, SKEW } from './faults.ts';
+import { DOWN, LOSE, SKEW, STALL } from './faults.ts';
 import { CORES, HOSTS, INSTANCE, MEMORY } from './hosts.ts';
-import { ELECTION_TIMEOUT, LOSS, NODE_LOSS, NODE_RTT, RTT, SITES } from './links.ts';
+import { LOSS, NODE_LOSS, NODE_RTT, RTT, SITES } from './links.ts';
 import { DATABASE, REQUESTS, WRITES } from './observed.ts';
 import {
   BURST,
   CONTROLLER_QPS,
+  KUBELET_QPS,
   PLACEMENT,
   PODS,
   REPLICAS,
@@ -14,9 +17,12 @@ import {
   SCHEDULER_QPS,
 } from './pods.ts';
 import type { ShortName } from './short-name.ts';
+import { ELECTION_TIMEOUT, LEASE } from './timers.ts';
 
 /** A name can depend on what those above it have set. */
 export const SHORT_NAMES: readonly ShortName[] = [
+  PROFILE,
+  NODES,
   HOSTS,
   SITES,
   INSTANCE,
@@ -26,9 +32,11 @@ export const SHORT_NAMES: readonly ShortName[] = [
   RTT,
   LOSS,
   ELECTION_TIMEOUT,
+  LEASE,
   NODE_RTT,
   NODE_LOSS,
   SKEW,
+  STALL,
   LOSE,
   DOWN,
   PODS,
@@ -41,6 +49,7 @@ export const SHORT_NAMES: readonly ShortName[] = [
   PLACEMENT,
   SCHEDULER_QPS,
   CONTROLLER_QPS,
+  KUBELET_QPS,
 ];
 
 export function shortNameOf(name: string): ShortName | undefined {

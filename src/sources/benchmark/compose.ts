@@ -141,7 +141,7 @@ export class Benchmarks {
     if (flag === undefined) return;
     throw benchmarkError(
       `--${flag} needs a kube-burner or ClusterLoader2 configuration, and '${file}' is not one`,
-      'A configuration has `jobs` or `steps`. To change a scenario, use -s path=value.',
+      `A configuration has \`jobs\` or \`steps\`. To change a scenario, use -s ${flag === 'profile' ? `profile=${profile}` : 'path=value'}.`,
     );
   }
 

@@ -5,7 +5,7 @@ import { GROW_PATH, growthTo } from '../../scenario/kubernetes/grow.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
 
-const SIZE_SETTING = /kubernetes\.(grow|nodeGroups([^=]*\.count)?)(?==)/;
+const SIZE_SETTING = /(^nodes|kubernetes\.(grow|nodeGroups([^=]*\.count)?))(?==)/;
 
 function nodesError(message: string, hint: string): UserError {
   return new UserError({ code: 'WT8041', message: `--nodes: ${message}`, path: '', hint });

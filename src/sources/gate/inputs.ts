@@ -16,7 +16,7 @@ import { type ReportFlags, reportFiles } from '../../questions/gate/text/reports
 import { printable } from '../../scenario/syntax/saved-text.ts';
 import { checkReportFiles } from '../../store/gate-files.ts';
 import { storedScenario } from '../../store/read-results.ts';
-import { Benchmarks } from '../benchmark/compose.ts';
+import type { Benchmarks } from '../benchmark/compose.ts';
 import type { SourceIo } from '../io.ts';
 import { type ChangeJob, jobOptions } from '../rendering/jobs.ts';
 import { render } from '../rendering/render.ts';

@@ -11,7 +11,7 @@ import { peakOn, type Supply } from '../limits/growth.ts';
 import { type Fit, holds } from '../limits/limits.ts';
 import { planTier } from '../limits/managed.ts';
 import { marginSummary } from '../limits/margin.ts';
-import { CapacityEstimate, inRange } from './estimate.ts';
+import { type CapacityEstimate, inRange } from './estimate.ts';
 import { hostsOf, type Planned } from './plan.ts';
 import { growsCluster, type Question } from './question.ts';
 import type { CapacityPlan, FoundCapacity, PlannedUse, Recommendation } from './result.ts';

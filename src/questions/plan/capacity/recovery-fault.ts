@@ -4,7 +4,7 @@ import { NS_PER_S } from '../../../../engine/core/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
 import { withTimes } from '../../../assess/conditions/longer-run.ts';
 import type { ReadScenario } from '../../../assess/study.ts';
-import { UserError } from '../../../host/user-error.ts';
+import type { UserError } from '../../../host/user-error.ts';
 import { refusal } from '../refusal.ts';
 
 export type Fault = Scenario['faults'][number];

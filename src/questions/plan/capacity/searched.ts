@@ -26,7 +26,7 @@ import { configuredLimits, holds } from '../limits/limits.ts';
 import { latencyError } from '../limits/margin.ts';
 import { storeOn } from '../limits/store.ts';
 import { bottlenecksAt, isConstant, limitingCause, rankedLimits } from './bottleneck.ts';
-import { CapacityEstimate } from './estimate.ts';
+import type { CapacityEstimate } from './estimate.ts';
 import { estimatedStore, textIn } from './estimated.ts';
 import type { ConstantsInterval, Searched } from './interval.ts';
 import { type Planned, peakIn } from './plan.ts';

@@ -1,13 +1,14 @@
 /** Finds the settings that say how much a bundled cluster holds and does. Its hosts follow them. */
 
-const OF_DEMAND = /^(database|writes|requests|pods|kubernetes\.production\.(?!enabled)[\w.]+)=/;
+const OF_DEMAND =
+  /^(nodes|profile|database|writes|requests|pods|kubernetes\.production\.(?!enabled)[\w.]+)=/;
 
-/** The ends of `a,b,c`, `lin(a,b,n)` and `log(a,b,n)`, or the one value of a setting. */
-function endsOf(setting: string): string[] {
+/** The values of `a,b,c`, or the ends of `lin(a,b,n)` and `log(a,b,n)`. */
+function valuesOf(setting: string): string[] {
   const [path, value] = setting.split(/=(.*)/s);
   const range = /^(?:lin|log)\(([^,]+),([^,)]+)/.exec(value);
   const values = range?.slice(1) ?? value.split(',');
-  return [...new Set([values[0], values.at(-1)])].map((one) => `${path}=${one}`);
+  return values.map((one) => `${path}=${one}`);
 }
 
 function combinations(axes: readonly (readonly string[])[]): string[][] {
@@ -21,7 +22,7 @@ function combinations(axes: readonly (readonly string[])[]): string[][] {
 export function demandsOf(sides: readonly (readonly string[])[], isSweep: boolean): string[][] {
   const all = sides.flatMap((set) => {
     const own = set.filter((one) => OF_DEMAND.test(one));
-    return isSweep ? combinations(own.map(endsOf)) : [own];
+    return isSweep ? combinations(own.map(valuesOf)) : [own];
   });
   return [...new Map(all.map((one) => [one.join(), one])).values()];
 }

@@ -1,0 +1,80 @@
+/** The short names for the cluster as a whole: its nodes, and its production profile. */
+
+import { GROW_PATH, growthTo } from '../kubernetes/grow.ts';
+import type { GrownGroup } from '../kubernetes/grow-nodes.ts';
+import type { DocumentNode, MapNode } from '../syntax/document.ts';
+import { entriesAt, itemsAt, textAt } from '../syntax/nodes.ts';
+import type { Expansion, ShortName } from './short-name.ts';
+import { ShortValueError } from './short-name.ts';
+import { countOf } from './value-parts.ts';
+
+const GROUPS = 'kubernetes.nodeGroups';
+const PRODUCTION = 'kubernetes.production';
+const NODE_WORDS = ['node', 'nodes', 'worker', 'workers'];
+
+export function writtenNodesIn(tree: MapNode): number {
+  const groups = itemsAt(tree, 'kubernetes.nodeGroups');
+  const nodes = groups.reduce((sum, group) => sum + Number(textAt(group, 'count')), 0);
+  if (!(nodes > 0)) throw new ShortValueError('the cluster has no nodes');
+  return nodes;
+}
+
+/** The nodes after `kubernetes.grow`. */
+export function totalNodesIn(tree: MapNode): number {
+  return Math.round(writtenNodesIn(tree) * Number(textAt(tree, 'kubernetes.grow') || 1));
+}
+
+/** Whether a profile makes up all that runs, as in a bundled cluster. It follows the nodes. */
+function isProfile(tree: MapNode): boolean {
+  const [group, ...others] = itemsAt(tree, GROUPS);
+  const hasOwn = ['objects', 'agents'].some((key) => itemsAt(tree, `kubernetes.${key}`).length > 0);
+  const isIdle = (load: DocumentNode): boolean =>
+    Number.parseFloat(textAt(load, 'churn.pods')) === 0;
+  return (
+    textAt(tree, `${PRODUCTION}.profile`) !== '' &&
+    !hasOwn &&
+    others.length + itemsAt(group, 'names').length === 0 &&
+    itemsAt(tree, 'kubernetes.load').every(isIdle)
+  );
+}
+
+/** The groups as `workerGroups` takes them. */
+function writtenGroups(tree: MapNode): GrownGroup[] {
+  return itemsAt(tree, GROUPS).map((group) => ({
+    count: Number(textAt(group, 'count')),
+    labels: entriesAt(group, 'labels'),
+    taints: itemsAt(group, 'taints').map((taint) => ({ key: textAt(taint, 'key') })),
+  }));
+}
+
+export const NODES: ShortName = {
+  name: 'nodes',
+  examples: ['200'],
+  description: 'all nodes, as --nodes; their pods and their load grow with them',
+  guesses: NODE_WORDS,
+  qualifiers: ['count', 'num', 'number', 'total'],
+  comesFirst: true,
+  needsKubernetes: true,
+  expand(text, { tree }): Expansion {
+    const nodes = countOf(text, ...NODE_WORDS);
+    if (itemsAt(tree, GROUPS).length === 0) throw new ShortValueError('the cluster has no nodes');
+    if (isProfile(tree)) return { [`${GROUPS}[0].count`]: nodes, [GROW_PATH]: null };
+    const factor = growthTo({ nodeGroups: writtenGroups(tree) }, nodes);
+    if (factor !== null) return { [GROW_PATH]: factor };
+    throw new ShortValueError(`the cluster cannot grow to ${nodes} nodes`, {
+      hint: 'it needs worker nodes, and the count includes its control-plane nodes',
+    });
+  },
+};
+
+export const PROFILE: ShortName = {
+  name: 'profile',
+  examples: ['bare', 'light', 'typical', 'heavy'],
+  description: 'the add-ons, pods and traffic of a production cluster',
+  guesses: ['production', 'addOns'],
+  comesFirst: true,
+  needsKubernetes: true,
+  expand: (text, { tree }) => ({
+    [PRODUCTION]: { ...entriesAt(tree, PRODUCTION), profile: text.toLowerCase() },
+  }),
+};

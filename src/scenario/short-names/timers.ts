@@ -1,0 +1,79 @@
+/** The short names for how long a leader may be silent: etcd's, and a component's. */
+
+import { NS_PER_MS, NS_PER_S } from '../../../engine/core/index.ts';
+import { formatUnit, valueOfUnit } from '../../../spec/units/index.ts';
+import { modelledFlags } from '../components/etcd-flags.ts';
+import { nodeAt, textAt } from '../syntax/nodes.ts';
+import { settingsIn } from './components.ts';
+import type { Expansion, ShortName, ShortNameContext } from './short-name.ts';
+import { quantityOf } from './value-parts.ts';
+
+/** etcd's tuning guide: the election timeout is at least ten heartbeats. */
+const HEARTBEATS_PER_ELECTION = 10;
+/** etcd refuses to start with fewer. */
+const HEARTBEATS_PER_ELECTION_MIN = 5;
+export const HEARTBEAT_PATH = 'etcd.extraArgs.heartbeat-interval';
+const ELECTION_PATH = 'etcd.extraArgs.election-timeout';
+
+export const ELECTION_TIMEOUT: ShortName = {
+  name: 'electionTimeout',
+  examples: ['5s'],
+  description: "etcd's election timeout, with a tenth of it as the heartbeat interval",
+  guesses: ['election'],
+  qualifiers: ['etcd', 'raft'],
+  units: [
+    ['s', 0.1, 50],
+    ['ms', 100, 50_000],
+  ],
+  expand(text, { isNamed }) {
+    const timeoutMs = Math.round(valueOfUnit('duration', quantityOf(text, 'duration')) / NS_PER_MS);
+    const heartbeatMs = Math.max(1, Math.floor(timeoutMs / HEARTBEATS_PER_ELECTION));
+    return {
+      [ELECTION_PATH]: timeoutMs,
+      ...(!isNamed(HEARTBEAT_PATH) && { [HEARTBEAT_PATH]: heartbeatMs }),
+    };
+  },
+};
+
+/** Raises the default election timeout if etcd would not start with the heartbeat interval. */
+export function fittingElectionTimeout({ tree, note }: ShortNameContext): Expansion {
+  const heartbeatMs = Number(textAt(tree, HEARTBEAT_PATH));
+  const defaultMs = Number(modelledFlags['election-timeout'].value);
+  const isTooLong = HEARTBEATS_PER_ELECTION_MIN * heartbeatMs > defaultMs;
+  if (!isTooLong || nodeAt(tree, ELECTION_PATH) !== undefined) return {};
+  note(
+    'approximated',
+    `etcd does not start with heartbeats above ${defaultMs / HEARTBEATS_PER_ELECTION_MIN} ms and ` +
+      `its default election timeout, so election-timeout is ${HEARTBEATS_PER_ELECTION} heartbeats`,
+  );
+  return { [ELECTION_PATH]: HEARTBEATS_PER_ELECTION * heartbeatMs };
+}
+
+/** The defaults: a lease of 15 s must be renewed within 10 s, with a try every 2 s. */
+const OF_LEASE = { renewDeadline: 10 / 15, retryPeriod: 2 / 15 } as const;
+const RETRY_PERIOD_NS = 2 * NS_PER_S;
+
+export const LEASE: ShortName = {
+  name: 'lease',
+  examples: ['60s'],
+  description:
+    'the leader lease of the controller manager and the scheduler, with two thirds of it as ' +
+    'the deadline for its renewal',
+  guesses: ['leaseDuration', 'leaderLease', 'leaderElection'],
+  units: [['s', 1, 3600]],
+  needsKubernetes: true,
+  expand(text, { tree, isNamed }) {
+    const leaseNs = valueOfUnit('duration', quantityOf(text, 'duration'));
+    const flags = Object.entries({
+      'leader-elect-lease-duration': leaseNs,
+      'leader-elect-renew-deadline': OF_LEASE.renewDeadline * leaseNs,
+      'leader-elect-retry-period': Math.min(RETRY_PERIOD_NS, OF_LEASE.retryPeriod * leaseNs),
+    });
+    const fields = flags.flatMap(([flag, ns], i) =>
+      settingsIn(tree, flag)
+        .filter(({ path }) => i === 0 || !isNamed(path))
+        .map(({ path }) => [path, formatUnit('duration', Math.round(ns / NS_PER_MS) * NS_PER_MS)]),
+    );
+    return Object.fromEntries(fields);
+  },
+};
