@@ -1,6 +1,7 @@
 /** The short names for how long a leader may be silent: etcd's, and a component's. */
 
 import { NS_PER_MS, NS_PER_S } from '../../../engine/core/index.ts';
+import { ELECTION_DEFAULTS } from '../../../spec/limits/index.ts';
 import { formatUnit, valueOfUnit } from '../../../spec/units/index.ts';
 import { modelledFlags } from '../components/etcd-flags.ts';
 import { nodeAt, textAt } from '../syntax/nodes.ts';
@@ -49,10 +50,6 @@ export function fittingElectionTimeout({ tree, note }: ShortNameContext): Expans
   return { [ELECTION_PATH]: HEARTBEATS_PER_ELECTION * heartbeatMs };
 }
 
-/** The defaults: a lease of 15 s must be renewed within 10 s, with a try every 2 s. */
-const OF_LEASE = { renewDeadline: 10 / 15, retryPeriod: 2 / 15 } as const;
-const RETRY_PERIOD_NS = 2 * NS_PER_S;
-
 export const LEASE: ShortName = {
   name: 'lease',
   examples: ['60s'],
@@ -64,10 +61,13 @@ export const LEASE: ShortName = {
   needsKubernetes: true,
   expand(text, { tree, isNamed }) {
     const leaseNs = valueOfUnit('duration', quantityOf(text, 'duration'));
+    const { leaseDuration, renewDeadline, retryPeriod } = ELECTION_DEFAULTS;
+    const scaleNs = leaseNs / leaseDuration;
     const flags = Object.entries({
       'leader-elect-lease-duration': leaseNs,
-      'leader-elect-renew-deadline': OF_LEASE.renewDeadline * leaseNs,
-      'leader-elect-retry-period': Math.min(RETRY_PERIOD_NS, OF_LEASE.retryPeriod * leaseNs),
+      'leader-elect-renew-deadline': renewDeadline * scaleNs,
+      // A longer lease is no reason to try less often.
+      'leader-elect-retry-period': retryPeriod * Math.min(NS_PER_S, scaleNs),
     });
     const fields = flags.flatMap(([flag, ns], i) =>
       settingsIn(tree, flag)
