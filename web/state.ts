@@ -19,7 +19,7 @@ export const INITIAL: State = {
 };
 
 /** Encodes the non-default settings as a query string, such as `mode=etcd&p99=50`. */
-export function writeState(state: State): string {
+function writeState(state: State): string {
   const { mode, values, faults, own } = state;
   const query = new URLSearchParams();
   if (mode !== INITIAL.mode) query.set('mode', mode);

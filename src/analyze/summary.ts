@@ -135,7 +135,7 @@ export function summarizeEach(
   };
 }
 
-export function exitStatusAt(points: readonly PointSummary[]): ExitStatus {
+function exitStatusAt(points: readonly PointSummary[]): ExitStatus {
   return exitStatusOf(points.flatMap((point) => verdictOf(point) ?? []));
 }
 
@@ -190,7 +190,7 @@ export function sortRuns(results: readonly RunResult[]): RunResult[] {
 }
 
 /** Returns the axis names in the order in which the points list them. */
-export function axisNames(points: readonly ScenarioPoint[]): string[] {
+function axisNames(points: readonly ScenarioPoint[]): string[] {
   const names = new Set<string>();
   for (const point of points) for (const name of Object.keys(point.axes ?? {})) names.add(name);
   return [...names];

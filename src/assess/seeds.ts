@@ -94,7 +94,7 @@ function hasPreciseFigure(scenario: Scenario, runs: readonly RunResult[]): boole
   return main === undefined || (main.high ?? Infinity) <= PRECISION * main.value;
 }
 
-export function isNearThreshold({ point }: Assessed, distance: number = DISTANCE.large): boolean {
+function isNearThreshold({ point }: Assessed, distance: number = DISTANCE.large): boolean {
   return point.thresholds.some((one) => isMiss(one.verdict) || !isFar(one, distance));
 }
 

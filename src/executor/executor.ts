@@ -32,9 +32,9 @@ export interface SweepExecutor {
 }
 
 /** Simulation events between two checks of the wall clock. */
-export const SLICE_EVENTS = 4096;
+const SLICE_EVENTS = 4096;
 /** Wall time after which a run yields to signal handlers and the progress line. */
-export const SLICE_MS = 25;
+const SLICE_MS = 25;
 
 /** Advances by about SLICE_MS of wall time; true when the run is over. */
 export function advanceSlice(run: Run, heap?: HeapGuard): boolean {

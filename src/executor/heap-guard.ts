@@ -8,7 +8,7 @@ import type { RunProgress } from '../run/create-run.ts';
 import { memoryBytes, oldSpaceBytes } from './heap-size.ts';
 
 /** Share of a limit beyond which a run is stopped; uncollected garbage counts. */
-export const HEAP_SHARE_MAX = 0.92;
+const HEAP_SHARE_MAX = 0.92;
 /** Consecutive checks above the limit before a run is stopped, to allow for garbage collection. */
 export const HEAP_CHECKS_MAX = 4;
 

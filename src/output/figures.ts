@@ -78,7 +78,7 @@ export function requestSpan(point: PointSummary, metric: MetricSummary, figure: 
 }
 
 /** Formats the relative half-width of the 95 % interval, such as '± 1.4 %'; '' if there is none. */
-export function spread(estimate: Estimate | undefined | null, runs: number): string {
+function spread(estimate: Estimate | undefined | null, runs: number): string {
   if (!estimate || estimate.n !== runs) return '';
   const { mean, low, high } = estimate;
   return relativeSpread(mean, low, high);

@@ -12,7 +12,6 @@ import {
   paragraphs,
   type Section,
   screenOnly,
-  span,
 } from './answer.ts';
 import { benchmarkDurations } from './benchmark/durations.ts';
 import { askedRows, leadRows } from './diagnosis/asked-figures.ts';
@@ -21,7 +20,7 @@ import { measuredRows } from './diagnosis/measured-rows.ts';
 import { answerNotes, prominentNotes, SCREEN_NOTES } from './diagnosis/note-text.ts';
 import { firstRows, healthHint, opening } from './diagnosis/opening.ts';
 import { withRangeRisk } from './diagnosis/real-range-text.ts';
-import { COLUMNS_MAX, type PointColumn } from './diagnosis/sweep-columns.ts';
+import type { PointColumn } from './diagnosis/sweep-columns.ts';
 import { sweepTable } from './diagnosis/sweep-table.ts';
 import { breakerSection } from './diagnosis/trial-text.ts';
 import { maintenanceTexts } from './maintenance-text.ts';
@@ -126,15 +125,4 @@ export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Ans
       command,
     }),
   };
-}
-
-/** The columns of a sweep's table. Each of `figures` has one formatted value per point. */
-export function figureColumns(
-  { points }: Summary,
-  figures: readonly { readonly name: string; readonly texts: readonly string[] }[],
-): PointColumn[] {
-  return figures.slice(0, COLUMNS_MAX).map(({ name, texts }) => ({
-    head: name,
-    cell: (point) => span(texts[points.indexOf(point)]),
-  }));
 }

@@ -33,7 +33,7 @@ const LONGER = 4;
 export const LONGER_MAX = 3;
 
 /** Returns the ns simulated after the last fault of a window that was extended `times` times. */
-export function tailNs({ settleNs }: AvailabilityScenario, times: number): number {
+function tailNs({ settleNs }: AvailabilityScenario, times: number): number {
   let tail = settleNs;
   for (let i = 0; i < times; i++) tail *= LONGER;
   return tail;
@@ -48,7 +48,7 @@ export interface Variant {
   readonly commonCauseBy: number;
 }
 
-export const BASE: Variant = { name: '', mtbfBy: 1, mttrBy: 1, commonCauseBy: 1 };
+const BASE: Variant = { name: '', mtbfBy: 1, mttrBy: 1, commonCauseBy: 1 };
 
 /** Returns the variants for computing elasticities: each input 10 % larger and 10 % smaller. */
 export function variantsOf(scenario: Scenario): Variant[] {

@@ -5,7 +5,7 @@
 import type { RunResult } from './result.ts';
 import { MODEL_REVISION, VERSION } from './version.ts';
 
-export const RUN_FILE_KIND = 'wavetank/run/v1';
+const RUN_FILE_KIND = 'wavetank/run/v1';
 
 type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 

@@ -165,11 +165,7 @@ function kindOf(root: ReturnType<typeof parseTree> & object, problems: ProblemLi
 }
 
 /** The tree with the overrides applied. */
-export function applyOverrides(
-  root: MapNode,
-  overrides: readonly Override[],
-  reader: Reader,
-): MapNode {
+function applyOverrides(root: MapNode, overrides: readonly Override[], reader: Reader): MapNode {
   const settings = overrides.map(({ path, value, pathSpan }) => ({ path, value, span: pathSpan }));
   return applySettings(root, scenarioGroup, settings, reader);
 }

@@ -99,7 +99,7 @@ export function tellReplaced(folder: string, loaded: Written, io: Messages): voi
 }
 
 /** Keys of the stored runs that the directory's manifest lists. */
-export function listedRuns(folder: string): string[] {
+function listedRuns(folder: string): string[] {
   const runs = readManifestListing(folder)?.runs;
   return Array.isArray(runs) ? runs.map((run) => run?.key) : [];
 }

@@ -20,7 +20,7 @@ import type {
   SearchedCapacity,
 } from '../../src/questions/plan/capacity/result.ts';
 import type { PlanNote } from '../../src/questions/plan/cautions.ts';
-import type { SimulatedSize, SizeResult } from '../../src/questions/plan/size/result.ts';
+import type { SizeResult } from '../../src/questions/plan/size/result.ts';
 import type { ReplayOutcome } from '../../src/questions/replay/result.ts';
 import type { DesignReview, ReviewResult } from '../../src/questions/review/result.ts';
 import type { RunWarning } from '../../src/run/result.ts';
@@ -78,11 +78,6 @@ export const capacityOf = (printed: Printed): FoundCapacity =>
 
 export function searchedOf(printed: Printed): SearchedCapacity {
   const found = capacityOf(printed);
-  return present(found.isEstimate ? undefined : found, printed);
-}
-
-export function simulatedSizeOf(printed: Printed): SimulatedSize {
-  const found = sizeOf(printed);
   return present(found.isEstimate ? undefined : found, printed);
 }
 

@@ -50,7 +50,7 @@ export function codesOf(
 export const idsOf = (calibration: Calibration): readonly string[] =>
   calibration.findings.map((finding) => finding.id);
 
-export const BOUNDS: readonly string[] = [
+const BOUNDS: readonly string[] = [
   '0.001',
   '0.002',
   '0.004',

@@ -2,7 +2,7 @@
 import { workload, yaml } from '../gate/repository.ts';
 
 export const URL = 'https://git.test/team/fleet.git';
-export const sourceRef = { kind: 'GitRepository', name: 'fleet', namespace: 'flux' };
+const sourceRef = { kind: 'GitRepository', name: 'fleet', namespace: 'flux' };
 
 export const object = (apiVersion: string, kind: string, name: string, rest: object) =>
   yaml({ apiVersion, kind, metadata: { name, namespace: 'flux' }, ...rest });

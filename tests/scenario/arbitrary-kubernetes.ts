@@ -76,7 +76,7 @@ const special: Readonly<Record<string, fc.Arbitrary<Plain> | null>> = {
 /** Fields that are optional in the schema but that the generated combinations need. */
 const needed = ['requests.clients', 'networkPlugin.daemonSet'];
 
-export function fieldValue(field: Field, path: string): fc.Arbitrary<Plain> {
+function fieldValue(field: Field, path: string): fc.Arbitrary<Plain> {
   const own = special[path];
   if (own) return own;
   const texts = [field.default, field.example, field.min, field.infinite]

@@ -55,14 +55,6 @@ const disk = some({
   capacity: fc.constantFrom('20GiB', 'unlimited', '3GB'),
 });
 
-const clock = some({
-  shape: fc.constantFrom('ideal', 'linear', 'periodic', 'noisy', 'step'),
-  offset: fc.constantFrom('600ms', '-1.5s', '0s'),
-  drift: fc.constantFrom('50ppm', '-3ppb', '1%'),
-  amplitude: ms(0, 50),
-  ntp: fc.constantFrom('none', 'slew', 'step'),
-});
-
 const extraArgs = some({
   'heartbeat-interval': fc.constantFrom<Plain>('50', 100),
   'election-timeout': fc.constantFrom('1000', '50000'),
@@ -224,4 +216,4 @@ export const scenarioValue: fc.Arbitrary<Plain> = some(
   ['apiVersion', 'kind', 'metadata', 'horizon', 'warmup'],
 ).filter((value) => !cutsOffTheOnlyMember(value as Shape));
 
-export { clock, disk, latency };
+export { latency };

@@ -313,7 +313,7 @@ export interface Answer {
   ended: string | null;
 }
 
-export const podSpec: PodSpec = {
+const podSpec: PodSpec = {
   ...PLAIN_POD_SPEC,
   requests: { ...NO_RESOURCES, cpuMilli: 100, memoryBytes: 1e8 },
 };

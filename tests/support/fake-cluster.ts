@@ -61,7 +61,7 @@ export interface FakeCluster {
   run(untilNs: number): void;
 }
 
-export const IDEAL_CLOCK: ClockScenario = {
+const IDEAL_CLOCK: ClockScenario = {
   shape: 'ideal',
   offsetNs: 0,
   driftPpm: 0,

@@ -3,7 +3,7 @@ import { sum } from 'simple-statistics';
 import type { MetricIdentity } from '../../engine/metrics/index.ts';
 import { runOf } from '../../validation/simulate-run.ts';
 
-export const ADMIN = {
+const ADMIN = {
   name: 'admin',
   requests: { verb: 'update', resource: 'configmaps', rate: '2/s' },
 };

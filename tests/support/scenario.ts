@@ -87,7 +87,7 @@ export const freeCpu: Readonly<Record<string, number>> = Object.fromEntries(
   ].map((name) => [name, 0]),
 );
 
-export function ms(value: number | DistributionSpec): DistributionSpec {
+function ms(value: number | DistributionSpec): DistributionSpec {
   return typeof value === 'number' ? { kind: 'constant', value: Math.round(value * MS) } : value;
 }
 

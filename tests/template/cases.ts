@@ -48,7 +48,7 @@ const CALLS = words(
   'not:1 len:1 and:2 or:3 eq:2 eq:3 ne:2 lt:2 le:2 gt:2 ge:2 index:2 index:3 print:3 println:2 html:1 js:1 urlquery:2',
 );
 
-export class Generator {
+class Generator {
   readonly #stream: Stream;
   readonly #calls: readonly string[];
 

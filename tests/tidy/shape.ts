@@ -2,7 +2,7 @@
 import ts from 'typescript';
 import { type Finding, finding, nodes, type SourceFile } from './sources.ts';
 
-export const LINE_COLUMNS_MAX = 100;
+const LINE_COLUMNS_MAX = 100;
 
 /** Returns the numbers of the lines that contain template literals. */
 function linesOfTemplates(file: SourceFile): Set<number> {

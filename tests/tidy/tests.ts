@@ -44,7 +44,7 @@ function functionsOf(file: SourceFile): Map<string, ts.Node> {
 }
 
 /** Functions of a test's own file and of the test files it imports that assert something. */
-export function assertingHelpers(
+function assertingHelpers(
   file: SourceFile,
   all: ReadonlyMap<string, SourceFile>,
   seen: Set<string> = new Set(),

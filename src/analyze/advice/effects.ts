@@ -79,7 +79,7 @@ export interface GoalAdvice {
 }
 
 /** Returns the relative improvement: positive if the change is better. */
-export function gainOf(goal: Goal, relativeChange: number): number {
+function gainOf(goal: Goal, relativeChange: number): number {
   return goal.smallerIsBetter ? -relativeChange : relativeChange;
 }
 

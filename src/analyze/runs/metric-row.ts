@@ -82,7 +82,7 @@ export function compareRows(
   return compareText(a.name, b.name) || compareText(a.labelText, b.labelText);
 }
 
-export function counterRow(counter: CounterResult, window: WindowSelection): MetricRow {
+function counterRow(counter: CounterResult, window: WindowSelection): MetricRow {
   const count = counterSum(counter, window);
   return rowOf(counter, 'counter', unitOfName(counter.name), { count }, window);
 }
@@ -111,7 +111,7 @@ export function levelRow(level: LevelResult, window: WindowSelection): MetricRow
   return rowOf(level, 'level', unitOfName(level.name), figures, window);
 }
 
-export function tallyRow(tally: TallyResult, window: WindowSelection): MetricRow {
+function tallyRow(tally: TallyResult, window: WindowSelection): MetricRow {
   const figures = histogramFigures(tallyData(tally, window), scaleOf(tally.unit));
   return rowOf(tally, 'tally', tally.unit === 'ns' ? 's' : tally.unit, figures, window);
 }

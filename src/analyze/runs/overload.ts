@@ -10,7 +10,7 @@ import { DROPPED, REQUEST_METRIC, REQUESTS_METRIC } from './outcome.ts';
 import { selectSegments } from './window.ts';
 
 /** Gauge of client requests that await a response. Not every client records it. */
-export const IN_FLIGHT_METRIC = 'wavetank_client_requests_in_flight';
+const IN_FLIGHT_METRIC = 'wavetank_client_requests_in_flight';
 
 export interface GrowingQueue {
   /** Name of the resource, or 'requests in flight (workload=writers)'. */

@@ -5,7 +5,7 @@ import { type HistogramData, quantileRank, sampleOfRank } from '../../../engine/
 import type { WindowSelection } from './window.ts';
 
 /** 97.5 % quantile of the normal distribution. */
-export const Z = 1.959963984540054;
+const Z = 1.959963984540054;
 /** Safety factor for the advised run length, because the sample count varies between runs. */
 const MARGIN = 1.25;
 /** A longer run is suggested only if it needs at most this many times the samples. */

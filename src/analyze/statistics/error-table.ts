@@ -3,7 +3,7 @@ import { groupsBy } from '../../../engine/core/index.ts';
 import { medianOf } from './samples.ts';
 
 /** SIG Scalability's tolerance for the ratio of simulated to measured values. */
-export const RATIO_LOW = 0.66;
+const RATIO_LOW = 0.66;
 export const RATIO_HIGH = 1.5;
 /**
  * The share of metrics that must be within tolerance (kubernetes/perf-tests, docs of the benchmark

@@ -22,7 +22,7 @@
 
 import type { WorkBacklog } from '../../../engine/metrics/index.ts';
 
-export const QUEUE_MIN = 30;
+const QUEUE_MIN = 30;
 const STANDARD_DEVIATIONS = 3;
 const SHARE_OF_A_QUARTER = 0.25;
 /** At this gain in half a run, as a share of the deadline, work is overdue within five runs. */
@@ -37,7 +37,7 @@ export interface Growth {
   readonly jobsPerSecond: number;
 }
 
-export const NO_GROWTH: Growth = { growing: false, sinceQuarter: 4, jobsPerSecond: 0 };
+const NO_GROWTH: Growth = { growing: false, sinceQuarter: 4, jobsPerSecond: 0 };
 
 /**
  * Tests a queue for growth. `atQuarters` has each replication's queue length at the end of each

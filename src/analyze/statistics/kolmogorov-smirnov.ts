@@ -50,7 +50,7 @@ export function ksPValue(distance: number, effectiveN: number): number {
 }
 
 /** Q(lambda) = 2 sum (-1)^(k-1) exp(-2 k^2 lambda^2). */
-export function kolmogorovTail(lambda: number): number {
+function kolmogorovTail(lambda: number): number {
   // Below 0.2 the tail differs from 1 by less than 1e-12 and the series converges slowly.
   if (lambda < 0.2) return 1;
   let total = 0;

@@ -7,7 +7,7 @@ import { type HistogramData, sampleOfRank } from '../../../engine/metrics/index.
 import { CONFIDENCE, type Estimate, estimate } from './estimate.ts';
 
 /** Number of values per MSER-5 batch. */
-export const MSER_BATCH = 5;
+const MSER_BATCH = 5;
 /** The fewest batches for which the mean is near normal and MSER-5 is stable. */
 const MSER_BATCHES_MIN = 10;
 

@@ -39,7 +39,7 @@ export interface Sensitivity {
 const RESAMPLES = 200;
 const CLASSES_MAX = 10;
 /** The fewest sweep points for which a sensitivity is reported. */
-export const POINTS_MIN = 3;
+const POINTS_MIN = 3;
 
 export function sensitivities(input: SensitivityInput): Sensitivity[] {
   const { names, y } = input;
@@ -92,10 +92,7 @@ function standardised(values: readonly number[]): number[] | null {
 }
 
 /** Returns standardised regression coefficients; null if the points cannot determine them. */
-export function regression(
-  x: readonly (readonly number[])[],
-  y: readonly number[],
-): number[] | null {
+function regression(x: readonly (readonly number[])[], y: readonly number[]): number[] | null {
   const z = standardised(y);
   const dimensions = x[0]?.length ?? 0;
   if (z === null || dimensions === 0 || y.length <= dimensions + 1) return null;

@@ -24,7 +24,7 @@ export function mapWords(text: string, change: (word: string) => string): string
 export const isSimpleWord = (word: string): boolean => SIMPLE.test(word);
 
 /** It has the size and the type of the word, and shows nothing else of it. */
-export function fillerOf(word: string, index = 0): string {
+function fillerOf(word: string, index = 0): string {
   if (word.startsWith('\\')) return word.slice(0, 2) + '78'.padStart(word.length - 2, '0');
   if (/^\d+$/.test(word))
     return `1${`${index}`.padStart(word.length, '0').slice(1 - word.length)}`.slice(0, word.length);

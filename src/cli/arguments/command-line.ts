@@ -43,7 +43,7 @@ const CLUSTER_FLAGS = `nodes over profile user-data testoverrides allow-missing 
 /** A command adds these to its settings. */
 const SETTING_FLAGS = ['grow', 'fidelity'];
 
-export function flagsOf(values: FlagValues): Flag[] {
+function flagsOf(values: FlagValues): Flag[] {
   return Object.entries(values).flatMap(([name, value]): Flag[] => {
     if (value === undefined || value === false) return [];
     if (value === true) return [{ name }];

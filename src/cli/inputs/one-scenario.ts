@@ -10,7 +10,7 @@ import type { Io } from '../terminal/io.ts';
 import { loadScenario } from './load.ts';
 
 /** Loads a single scenario. Throws if the file is invalid or is an experiment. */
-export function loadOne(command: string, file: string, options: LoadOptions, io: Io): Scenario {
+function loadOne(command: string, file: string, options: LoadOptions, io: Io): Scenario {
   const loaded = loadScenario(file, options, io);
   if (loaded === null) throw new InvalidScenario();
   return onlyCase(command, file, loaded).scenario;

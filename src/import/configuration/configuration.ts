@@ -370,6 +370,6 @@ function noteDropped(key: ComponentKey, name: string, note: NoteTaker): void {
   }
 }
 
-export function minorOf(version: string): string {
+function minorOf(version: string): string {
   return /^v?(\d+\.\d+)/.exec(version)?.[1] ?? '';
 }

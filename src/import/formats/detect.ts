@@ -24,7 +24,7 @@ export function kindName(kind: InputKind): string {
 }
 
 /** The log of k3s, or of a whole host, can have thousands of other lines before etcd's first. */
-export const DETECT_CHARS = 1024 * 1024;
+const DETECT_CHARS = 1024 * 1024;
 const HEAD_CHARS = 65_536;
 const TOP_CHARS = 8192;
 

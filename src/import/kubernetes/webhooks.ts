@@ -14,7 +14,7 @@ import {
 import { callsOf } from './webhook-rules.ts';
 
 /** The annotation of a configuration that declares the latency of its webhooks. */
-export const LATENCY_ANNOTATION = 'wavetank/latency';
+const LATENCY_ANNOTATION = 'wavetank/latency';
 
 export interface ImportedWebhook {
   /** Its entry in a scenario, still without a Service. */

@@ -161,14 +161,14 @@ export class LineAccount {
 }
 
 /** Such as 'lines 3, 7 to 9 and 12 more'. */
-export function linesText({ count, ranges }: LineSet): string {
+function linesText({ count, ranges }: LineSet): string {
   const named = ranges.map(([first, last]) => (first === last ? first : `${first} to ${last}`));
   const more = count - ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
   const rest = more > 0 ? ` and ${formatCount(more)} more` : '';
   return `${count === 1 ? 'line' : 'lines'} ${named.join(', ')}${rest}`;
 }
 
-export function remarkText(file: string, { text, lines }: Remark): string {
+function remarkText(file: string, { text, lines }: Remark): string {
   return `${text} (${file}, ${linesText(lines)})`;
 }
 

@@ -53,7 +53,7 @@ export function noRecoveryClause(recovery: Recovery): string {
   return `the cluster does not recover by itself${runsText(recovery)}: ${stateAtEnd(recovery)}`;
 }
 
-export const LOOP_NAMES: Readonly<Record<Loop['kind'], string>> = {
+const LOOP_NAMES: Readonly<Record<Loop['kind'], string>> = {
   kills: 'a crash loop',
   relists: 'a relist loop',
   redials: 'a reconnect storm',

@@ -29,7 +29,7 @@ const FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
 const all = (): string => 'all';
 
 /** Whether an API call is for a single object and is not a list, watch or connect. */
-export function isShortCall({ verb, scope }: Labels): boolean {
+function isShortCall({ verb, scope }: Labels): boolean {
   return scope === 'resource' && !/^(LIST|WATCH|CONNECT)$/.test(verb ?? '');
 }
 

@@ -38,7 +38,7 @@ const LEAD_LABEL_WIDTH = 7;
 const SECTION_LABEL_WIDTH = 12;
 const PAINTS = { strong: 'bold', good: 'green', bad: 'red', warn: 'yellow', dim: 'dim' } as const;
 
-export function paintOf(tone: Tone, colors: Colors): Paint {
+function paintOf(tone: Tone, colors: Colors): Paint {
   return tone === 'plain' ? (text) => text : colors[PAINTS[tone]];
 }
 

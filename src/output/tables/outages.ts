@@ -76,7 +76,7 @@ export const outagesTable: ResultTable<Row> = {
   ],
 };
 
-export function failedTotal(outage: PointOutage): number {
+function failedTotal(outage: PointOutage): number {
   let total = 0;
   for (const count of Object.values(outage.failed)) total += count;
   return total;

@@ -22,7 +22,7 @@ const FIGURES: Readonly<Record<MetricKind, readonly FigureName[]>> = {
 /** Per-resource metrics are omitted, because resources.csv has them. */
 const LEFT_OUT = 'wavetank_resource_';
 
-export const runsKeyColumns: readonly CsvColumn<Row>[] = [
+const runsKeyColumns: readonly CsvColumn<Row>[] = [
   ...runColumns<Row>(),
   column('seed', '', 'Seed of the replication: hash(seed of the scenario, replication).', (r) => {
     return r.run.seed;

@@ -18,7 +18,7 @@ function interval(of: Of, name: string, text: string): CsvColumn<SensitivityRow>
   ];
 }
 
-export const sensitivityTable: ResultTable<SensitivityRow> = {
+const sensitivityTable: ResultTable<SensitivityRow> = {
   file: 'sensitivity.csv',
   description:
     'Written by `wavetank sweep`: the effect of each axis on each statistic, using the mean ' +

@@ -31,7 +31,7 @@ import type { AccuracyGoal, EventComparison, ValidationReport } from './result.t
 import { type DataFile, type ProblemRow, parseRows, type Row } from './rows.ts';
 import type { ValidationSetup } from './scenario.ts';
 
-export const MEDIAN_ERROR_MAX: Readonly<Record<string, number>> = {
+const MEDIAN_ERROR_MAX: Readonly<Record<string, number>> = {
   throughput_ops: 0.1,
   p50_ms: 0.1,
   p99_ms: 0.25,

@@ -24,8 +24,8 @@ import { numberOf, type ProblemRow, type Row } from './rows.ts';
 import type { ValidationSetup } from './scenario.ts';
 import { simulateRun } from './simulate.ts';
 
-export const CPU_PCT_MAX = 100;
-export const SYSTEM_CPU_PCT_MAX_FOR_P99 = 150;
+const CPU_PCT_MAX = 100;
+const SYSTEM_CPU_PCT_MAX_FOR_P99 = 150;
 
 /** Column of the measurements, and the histogram that it is compared with. */
 interface Figure {

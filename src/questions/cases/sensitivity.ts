@@ -51,7 +51,7 @@ export function meanFigure(
 }
 
 /** Parses axis labels as numbers, or uses their indexes if any label is not numeric. */
-export function axisNumbers(labels: readonly (string | number)[]): number[] {
+function axisNumbers(labels: readonly (string | number)[]): number[] {
   const numbers = parseUnitValue(labels.map(String));
   if (numbers !== null) return numbers;
   const distinct = [...new Set(labels)];

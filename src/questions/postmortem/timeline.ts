@@ -49,7 +49,7 @@ const symptom = (
   match: Symptom['match'] = all,
 ): Symptom => ({ name, kind, byMember, part, match, rare: RARE.includes(name) });
 
-export const symptoms: readonly Symptom[] = [
+const symptoms: readonly Symptom[] = [
   symptom('etcd_disk_wal_fsync_duration_seconds', 'mean', true),
   symptom('etcd_disk_backend_commit_duration_seconds', 'mean', true),
   symptom('etcd_server_apply_duration_seconds', 'mean'),

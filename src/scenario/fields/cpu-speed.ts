@@ -6,7 +6,7 @@ export const REFERENCE_CPU_SPEED = 1;
 export const ORDINARY_CPU_SPEED = 0.5;
 
 /** Those of processors are assumed from their generation. docs/models/machine.md. */
-export const CPU_SPEEDS: Readonly<Record<string, number>> = {
+const CPU_SPEEDS: Readonly<Record<string, number>> = {
   reference: REFERENCE_CPU_SPEED,
   ordinary: ORDINARY_CPU_SPEED,
   'raspberry-pi-4': 0.3,

@@ -29,7 +29,7 @@ function inner<F extends Fields>(
 const stallDescription =
   'Rare long values that occur in bursts, defined by frequency, length and correlation.';
 
-export const stallFields = {
+const stallFields = {
   startPerSecond: field.number({
     description: 'Mean number of stall bursts per second.',
     min: '0',

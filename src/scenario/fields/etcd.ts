@@ -34,7 +34,7 @@ const memoryLimit = {
 const walDisk = 'Disk for the write-ahead log. Overrides `disk`.';
 const backendDisk = 'Disk for the database file. Overrides `disk`.';
 
-export const memberFields = {
+const memberFields = {
   host: field.string({
     description: 'Host that the member runs on.',
     defaultNote: 'a dedicated host named after the member',
@@ -54,7 +54,7 @@ export const memberFields = {
   memoryLimit: field.bytes({ ...memoryLimit, defaultNote: 'etcd.memoryLimit' }),
 };
 
-export const preloadFields = {
+const preloadFields = {
   keys: field.integer({
     description: 'Number of keys at the start.',
     default: '0',

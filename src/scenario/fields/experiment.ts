@@ -4,7 +4,7 @@ import type { Group, ValueOf } from '../schema/field.ts';
 import * as field from '../schema/field.ts';
 import { baseGroup, headFields, thresholdFields } from './scenario.ts';
 
-export const axisFields = {
+const axisFields = {
   path: field.any({
     description:
       'Path of the field that the axis sets, or a list of paths that get the same value.',
@@ -35,7 +35,7 @@ export const axisFields = {
   }),
 };
 
-export const axisGroup: Group<typeof axisFields> = {
+const axisGroup: Group<typeof axisFields> = {
   name: 'axis',
   description: 'One axis of the sweep.',
   fields: axisFields,
@@ -55,7 +55,7 @@ const set = field.overrides({
   example: '{ horizon: 20s }',
 });
 
-export const quickFields = {
+const quickFields = {
   set,
   sweep: field.list(
     field.group(() => axisGroup, { description: 'One axis.' }),
@@ -72,13 +72,13 @@ export const quickFields = {
   }),
 };
 
-export const quickGroup: Group<typeof quickFields> = {
+const quickGroup: Group<typeof quickFields> = {
   name: 'quick',
   description: 'A short version of the experiment, used by --quick.',
   fields: quickFields,
 };
 
-export const verdictFields = {
+const verdictFields = {
   good: field.string({
     description: 'Text printed if all thresholds pass.',
     default: '',
@@ -93,7 +93,7 @@ export const verdictFields = {
 
 export const VERDICTS = ['true', 'true only if', 'false', 'undecided'] as const;
 
-export const claimFields = {
+const claimFields = {
   name: field.string({
     description: 'Unique name of the claim. Thresholds refer to it.',
     required: true,
@@ -117,13 +117,13 @@ export const claimFields = {
   }),
 };
 
-export const claimGroup: Group<typeof claimFields> = {
+const claimGroup: Group<typeof claimFields> = {
   name: 'experimentClaim',
   description: "A claim about control planes, and the experiment's verdict on it.",
   fields: claimFields,
 };
 
-export const symptomFields = {
+const symptomFields = {
   name: field.string({
     description: 'Unique name of the symptom. Thresholds refer to it.',
     required: true,
@@ -136,13 +136,13 @@ export const symptomFields = {
   }),
 };
 
-export const symptomGroup: Group<typeof symptomFields> = {
+const symptomGroup: Group<typeof symptomFields> = {
   name: 'experimentSymptom',
   description: 'A symptom whose causes the experiment demonstrates.',
   fields: symptomFields,
 };
 
-export const experimentThresholdFields = {
+const experimentThresholdFields = {
   ...thresholdFields,
   claim: field.string({
     description: 'Name of the claim that this threshold tests.',

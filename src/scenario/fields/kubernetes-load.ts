@@ -123,7 +123,7 @@ const group = <F extends Record<string, field.Field>>(
   fields: F,
 ) => field.optionalGroup(() => ({ name, description, fields }), { description });
 
-export const loadVerbs = {
+const loadVerbs = {
   create: field.optionalGroup(() => objectSetGroup, {
     description: 'Creates objects, like `kubectl apply`.',
   }),

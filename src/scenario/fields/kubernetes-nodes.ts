@@ -206,7 +206,7 @@ const kubeProxyFields = {
   }),
 };
 
-export const taintFields = {
+const taintFields = {
   key: field.string({ description: 'Key.', required: true, example: 'dedicated' }),
   value: field.string({ description: 'Value.', default: '' }),
   effect: field.choice(['NoSchedule', 'PreferNoSchedule', 'NoExecute'], {

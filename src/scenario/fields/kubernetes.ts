@@ -73,7 +73,7 @@ const process = {
   }),
 };
 
-export const texts = (description: string, example: string) =>
+const texts = (description: string, example: string) =>
   field.list(field.string({ description, example }), { description, example: `[${example}]` });
 
 const webhookFields = {
@@ -161,7 +161,7 @@ const webhookFields = {
   }),
 };
 
-export const webhookGroup: Group<typeof webhookFields> = {
+const webhookGroup: Group<typeof webhookFields> = {
   name: 'webhook',
   description: 'An admission or conversion webhook that runs outside the control plane.',
   fields: webhookFields,
@@ -238,7 +238,7 @@ const flowSchemaFields = {
   resources: texts('A plural resource name, or `*`.', 'pods'),
 };
 
-export const apiServerFields = {
+const apiServerFields = {
   replicas: field.integer({
     description: 'Number of kube-apiservers, one per control-plane host.',
     defaultNote: 'controlPlane.replicas',
@@ -475,7 +475,7 @@ const schedulerConfigFields = {
   ),
 };
 
-export const schedulerFields = {
+const schedulerFields = {
   replicas: field.integer({
     description: 'Number of kube-schedulers. One is the leader.',
     defaultNote: 'controlPlane.replicas',
@@ -494,7 +494,7 @@ export const schedulerFields = {
   ),
 };
 
-export const controllerManagerFields = {
+const controllerManagerFields = {
   replicas: field.integer({
     description: 'Number of kube-controller-managers. One is the leader.',
     defaultNote: 'controlPlane.replicas',

@@ -312,7 +312,7 @@ export const hostGroup: Group<typeof hostFields> = {
   fields: hostFields,
 };
 
-export const pairFields = {
+const pairFields = {
   between: field.pair({
     description:
       'Two hosts, members or zones, or `control-plane`, `nodes` or `nodes/GROUP`. `client` is the ' +

@@ -63,7 +63,7 @@ export const randomFaultGroup: Group<typeof randomFaultFields> = {
   choose: { among: Object.keys(faultVerbs), required: true },
 };
 
-export const serviceFields = {
+const serviceFields = {
   name: field.string({ description: 'Name in the results.', required: true, example: 'writes' }),
   metric: field.string({
     description:
@@ -74,7 +74,7 @@ export const serviceFields = {
   }),
 };
 
-export const serviceGroup: Group<typeof serviceFields> = {
+const serviceGroup: Group<typeof serviceFields> = {
   name: 'service',
   description: 'A service. It is up in each time-series interval with at least one success.',
   fields: serviceFields,

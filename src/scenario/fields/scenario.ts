@@ -14,7 +14,7 @@ import { hostGroup, networkGroup } from './machine.ts';
 import { availabilityGroup, randomFaultGroup } from './random-faults.ts';
 import { workloadGroup } from './workload.ts';
 
-export const sloProfiles = ['sig-scalability', 'healthy'] as const;
+const sloProfiles = ['sig-scalability', 'healthy'] as const;
 
 export const API_VERSION = 'wavetank/v1alpha1';
 
@@ -67,7 +67,7 @@ export const thresholdFields = {
   }),
 };
 
-export const thresholdGroup: Group<typeof thresholdFields> = {
+const thresholdGroup: Group<typeof thresholdFields> = {
   name: 'threshold',
   description: 'A condition on a metric. If it fails, the run exits with code 99.',
   fields: thresholdFields,

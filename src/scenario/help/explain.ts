@@ -74,7 +74,7 @@ function boundsOf(field: Field): string {
 }
 
 /** Returns a field's non-empty attributes (type, default and so on) as label and text pairs. */
-export function factsOf(field: Field): readonly (readonly [string, string])[] {
+function factsOf(field: Field): readonly (readonly [string, string])[] {
   const facts: (readonly [string, string])[] = [
     ['type', typeOf(field)],
     ['default', defaultOf(field)],

@@ -47,7 +47,7 @@ export type DocumentNode = ScalarNode | ListNode | MapNode;
 /** Maximum characters in a scenario or profile. Larger files are rejected before parsing. */
 export const TEXT_LENGTH_MAX = 16 * 1024 * 1024;
 /** Maximum nodes that alias expansion can add. The file length bounds all other nodes. */
-export const NODES_MAX = 500_000;
+const NODES_MAX = 500_000;
 /** Maximum nesting depth of mappings and lists. */
 const DEPTH_MAX = 100;
 

@@ -1,7 +1,7 @@
 /** Describes one scenario error: its position, cause, expected value and fix. */
 
 import { compareText } from '../../../engine/core/index.ts';
-import { type ProblemCode, problemCodes } from './codes.ts';
+import type { ProblemCode } from './codes.ts';
 import { printable } from './saved-text.ts';
 
 /** A named input text: a file or a command-line override. */
@@ -215,8 +215,6 @@ export function renderProblem(problem: Problem): string {
   if (details.length > 0) lines.push('', ...details.map((parts) => `  ${parts.join('')}`));
   return lines.join('\n');
 }
-
-export { problemCodes };
 
 /** The problems as a terminal may show them. */
 export function problemTexts(problems: readonly Problem[]): string[] {

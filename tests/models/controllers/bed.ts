@@ -33,7 +33,7 @@ import { lease, node, RUNNING, S } from './objects.ts';
 
 const HORIZON_S = 3600;
 
-export const scenario: ControllerManagerScenario = {
+const scenario: ControllerManagerScenario = {
   replicas: [],
   leaderElection: {
     enabled: true,

@@ -25,7 +25,7 @@ import {
 export const S = 1e9;
 export const uids = () => new Uids();
 
-export const NODE_TOLERATIONS: PodSpec['tolerations'] = [
+const NODE_TOLERATIONS: PodSpec['tolerations'] = [
   'node.kubernetes.io/not-ready',
   'node.kubernetes.io/unreachable',
 ].map((key) => ({
@@ -36,7 +36,7 @@ export const NODE_TOLERATIONS: PodSpec['tolerations'] = [
   tolerationNs: 300 * S,
 }));
 
-export const podSpec = (spec: Partial<PodSpec> = {}): PodSpec => ({
+const podSpec = (spec: Partial<PodSpec> = {}): PodSpec => ({
   ...PLAIN_POD_SPEC,
   requests: { ...NO_RESOURCES, cpuMilli: 100 },
   tolerations: NODE_TOLERATIONS,

@@ -19,7 +19,7 @@ interface Command {
   readonly argument: string;
 }
 
-export function parseCommand(line: string): Command {
+function parseCommand(line: string): Command {
   const [name, ...rest] = line.trim().split(/\s+/);
   const positional: string[] = [];
   const named = new Map<string, string>();

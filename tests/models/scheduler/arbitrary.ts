@@ -13,7 +13,7 @@ import {
 import type { NodeParts } from './objects.ts';
 import { affinityOf, containerOf, GI, MI, specOf } from './objects.ts';
 
-export const namespaces = ['one', 'two', 'three'] as const;
+const namespaces = ['one', 'two', 'three'] as const;
 const keys = ['topology.kubernetes.io/zone', 'kubernetes.io/hostname', 'rack'] as const;
 
 const labels: fc.Arbitrary<Labels> = fc.dictionary(

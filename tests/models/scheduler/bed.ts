@@ -20,7 +20,7 @@ import { FakeEndpoint } from '../../support/fake-endpoint.ts';
 import { noProbes, plainClock } from '../../support/scenario.ts';
 import { S } from './objects.ts';
 
-export const scenario: SchedulerScenario = {
+const scenario: SchedulerScenario = {
   replicas: [],
   leaderElection: {
     enabled: true,

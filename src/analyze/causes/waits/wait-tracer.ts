@@ -52,7 +52,7 @@ const ON_WATCH_PATH = [
 ];
 
 /** The calls that a client's work waits for. It does not wait for the Events that it sends. */
-export function callsOf(client: string): LabelFilter {
+function callsOf(client: string): LabelFilter {
   // KWOK's controller makes the calls of the kubelets that it replaces.
   const clients = client === 'kubelet' ? [client, 'kwok-controller'] : [client];
   return (labels) => clients.includes(labels.client) && labels.resource !== 'events';

@@ -35,7 +35,7 @@ const EFFECT_VERDICTS: Readonly<Record<Effect['verdict'], Span>> = {
   worse: { text: '✗ worse', tone: 'bad' },
 };
 
-export function percentChange(value: number | null | undefined): string {
+function percentChange(value: number | null | undefined): string {
   if (value === null || value === undefined) return NONE;
   const percent = value * 100;
   const digits = Math.abs(percent) < 10 ? 1 : 0;
@@ -43,7 +43,7 @@ export function percentChange(value: number | null | undefined): string {
 }
 
 /** Formats an interval as `-41 % .. -35 %`; '' if a bound is missing. */
-export function percentRange(low: number | null, high: number | null): string {
+function percentRange(low: number | null, high: number | null): string {
   return low === null || high === null ? '' : `${percentChange(low)} .. ${percentChange(high)}`;
 }
 
@@ -58,7 +58,7 @@ function constantsRange({ underConstants: changes }: Effect): string {
   return changes.length === 0 ? '' : percentRange(Math.min(...changes), Math.max(...changes));
 }
 
-export function goalText({ threshold, word }: Goal): string {
+function goalText({ threshold, word }: Goal): string {
   const { metric, window } = threshold;
   return `${word} of ${metric}${window.text === 'all' ? '' : `, ${window.text}`}`;
 }

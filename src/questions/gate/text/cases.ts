@@ -10,7 +10,7 @@ import type { CheckReport, ClusterResult, GateResult } from '../result.ts';
 import { refusalsIn, uncomparedIn, unjudgedControlPlane } from '../verdict.ts';
 import { causeParagraphs, type GateCheck, gateChecks } from './checks.ts';
 
-export function thresholdName({ metric, expect, window }: ThresholdResult): string {
+function thresholdName({ metric, expect, window }: ThresholdResult): string {
   return `${sloTitle(metric)} ${expect}${inWindow(window)}`;
 }
 

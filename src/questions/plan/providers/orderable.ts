@@ -11,7 +11,7 @@ export {
   type Instance,
   instancesOf,
 } from '../../../scenario/hardware/offered-instances.ts';
-export { VOLUME_TYPES, type VolumeType } from './volume-types.ts';
+export { VOLUME_TYPES } from './volume-types.ts';
 
 export interface DiskNeed {
   readonly iops: number;
