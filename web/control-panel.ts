@@ -41,8 +41,11 @@ export class ControlPanel {
   }
 }
 
+/** A narrow screen starts with the groups closed, so that the answer is in view. */
 function groupOf(name: string, parts: readonly Part[]): HTMLElement {
-  return make('fieldset', {}, make('legend', {}, name), ...parts.map(({ element }) => element));
+  const open = matchMedia('(min-width:861px)').matches;
+  const controls = parts.map(({ element }) => element);
+  return make('details', { open }, make('summary', {}, name), ...controls);
 }
 
 function controlPart(control: Control, events: PanelEvents): Part {

@@ -1,5 +1,7 @@
-/** Judges the scenario of the what-if view, as `wavetank run --no-try` does. */
+/** Judges the scenarios of the what-if view, as `wavetank run --no-try` does. */
 
+import { NS_PER_S } from '../engine/core/index.ts';
+import type { Scenario } from '../spec/scenario/index.ts';
 import type { Study } from '../src/assess/study.ts';
 import { profilesByName } from '../src/import/profiles/named.ts';
 import { askCases } from '../src/questions/cases/ask.ts';
@@ -8,11 +10,26 @@ import type { CasesResult } from '../src/questions/cases/result.ts';
 import { parseScenario } from '../src/scenario/parse-scenario.ts';
 import { renderProblem } from '../src/scenario/syntax/problem.ts';
 
+const SOURCE = { file: 'what-if.yaml', profiles: profilesByName };
+
 export function judgeText(text: string, study: Study): Promise<CasesResult> {
-  const options = { file: 'what-if.yaml', profiles: profilesByName };
-  const parsed = parseScenario(text, options);
-  const asked = casesOf(parsed, text, options);
+  const parsed = parseScenario(text, SOURCE);
+  const asked = casesOf(parsed, text, SOURCE);
   if (asked === null || asked.experiment !== null)
     throw new Error(parsed.problems.map((problem) => renderProblem(problem)).join('\n'));
   return askCases(asked, { try: false }, study);
+}
+
+/** Runs a baseline for as long as the scenario ran. Null if it is not valid with that length. */
+export async function judgeBaseline(
+  text: string,
+  { horizonNs, warmupNs }: Scenario,
+  study: Study,
+): Promise<CasesResult | null> {
+  const overrides = [`horizon=${horizonNs / NS_PER_S}s`, `warmup=${warmupNs / NS_PER_S}s`];
+  const options = { ...SOURCE, overrides, refusesIdleSettings: false };
+  const asked = casesOf(parseScenario(text, options), text, options);
+  return asked === null || asked.experiment !== null
+    ? null
+    : askCases(asked, { try: false }, study);
 }

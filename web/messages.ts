@@ -1,6 +1,6 @@
 /** Defines the messages between the page and its worker. */
 
-import type { HeadFigure } from '../src/output/html/what-if.ts';
+import type { Tile } from '../src/output/html/what-if.ts';
 import type { RunVerdict } from '../src/output/html/what-if-verdict.ts';
 import type { Provider } from '../src/questions/plan/providers/provider.ts';
 import type { SizingAnswer } from '../src/questions/plan/size/page-answer.ts';
@@ -30,14 +30,14 @@ export interface PageMessage<T = Content> {
 export type Content =
   | { readonly kind: 'curves'; readonly share: number; readonly drawings: readonly Drawing[] }
   | { readonly kind: 'problem'; readonly text: string }
+  | { readonly kind: 'diagnosis'; readonly html: string }
   | {
       readonly kind: 'done';
       readonly verdict: RunVerdict;
       readonly digest: string;
       readonly eventCount: number;
-      readonly figures: readonly HeadFigure[];
-      /** The baseline's results; empty if there is no separate baseline. */
-      readonly before: readonly HeadFigure[];
+      readonly tiles: readonly Tile[];
+      readonly course: readonly Drawing[];
       readonly timelineCsv: string;
       readonly closer: readonly Drawing[];
     };

@@ -1,7 +1,9 @@
 /** Shows the view that the address names. A view starts its worker when it is first shown. */
 import { byId } from './dom.ts';
-import { isSizingAddress } from './sizing-state.ts';
+import { linkNotice } from './link-notice.ts';
+import { isSizingAddress, readSizing } from './sizing-state.ts';
 import { SizingView } from './sizing-view.ts';
+import { readState } from './state.ts';
 import { WhatIfView } from './what-if-view.ts';
 
 const code = byId('worker').textContent ?? '';
@@ -12,6 +14,7 @@ let sizing: SizingView | undefined;
 let whatIf: WhatIfView | undefined;
 
 function reveal(view: 'sizing' | 'what-if'): void {
+  byId('link-notice').replaceChildren();
   for (const id of ['sizing', 'what-if']) {
     byId(id).hidden = id !== view;
     byId(`to-${id}`).setAttribute('aria-pressed', String(id === view));
@@ -37,10 +40,14 @@ function followAddress(): void {
   const hash = location.hash || start || (location.href.endsWith('#') ? '#' : '');
   if (isSizingAddress(hash)) showSizing(hash);
   else showWhatIf(hash);
+  const { mode, values, faults } = readState(hash);
+  const used = isSizingAddress(hash) ? readSizing(hash) : { mode, ...values, faults: `${faults}` };
+  byId('link-notice').textContent = linkNotice(hash, { ...used });
 }
 
 followAddress();
 window.addEventListener('hashchange', followAddress);
+window.addEventListener('input', () => byId('link-notice').replaceChildren());
 byId('to-sizing').addEventListener('click', () => showSizing());
 byId('to-what-if').addEventListener('click', () => showWhatIf());
 byId('skip').addEventListener('click', (event) => {

@@ -1,5 +1,5 @@
 /** Runs the what-if view: each change of a control starts a simulation in the worker. */
-import { figureTiles, headline } from './answer.ts';
+import { changeChips, figureTiles } from './answer.ts';
 import { ControlPanel } from './control-panel.ts';
 import { byId, make, showMarkup } from './dom.ts';
 import type { Content, Drawing, PageMessage, PageQuestion } from './messages.ts';
@@ -24,6 +24,9 @@ export class WhatIfView {
   #worker: Worker | null = null;
   #timer = 0;
   #timelineCsv = '';
+  #curves: readonly Drawing[] = [];
+  /** The chart of the latest finished run, which keeps its place before the live curves. */
+  #course: readonly Drawing[] = [];
   /** The latest request sent to the worker. */
   #asked = { id: 0, now: INITIAL, baseline: INITIAL };
   readonly #workerUrl: string;
@@ -86,6 +89,7 @@ export class WhatIfView {
     });
     const yaml = byId<HTMLTextAreaElement>('yaml');
     yaml.addEventListener('input', () => {
+      if (this.#now.own === null) this.#baseline = { ...this.#now, own: scenarioText(this.#now) };
       this.#set({ ...this.#now, own: yaml.value }, true);
     });
     byId('back').addEventListener('click', () => this.#restart({ ...this.#now, own: null }));
@@ -153,17 +157,26 @@ export class WhatIfView {
     switch (message.kind) {
       case 'curves':
         byId<HTMLProgressElement>('progress').value = message.share;
-        draw(byId('curves'), message.drawings);
+        this.#curves = message.drawings;
+        draw(byId('curves'), [...this.#course, ...this.#curves]);
         if (this.#timer === 0) byId('curves').classList.remove('stale');
         return;
       case 'problem':
         this.#showProblem(message.text);
         return;
+      case 'diagnosis':
+        showMarkup(byId('causes'), message.html);
+        byId('causes').ariaBusy = 'false';
+        return;
       case 'done':
         this.#showAnswer(message);
         byId('verdict').textContent = message.verdict.text;
         byId('verdict').className = message.verdict.tone;
-        showMarkup(byId('diagnosis'), message.verdict.diagnosisHtml);
+        showMarkup(byId('checks'), message.verdict.checksHtml);
+        byId('causes').replaceChildren(make('p', { class: 'soft' }, 'Looking for the cause …'));
+        byId('causes').ariaBusy = 'true';
+        this.#course = message.course;
+        draw(byId('curves'), [...this.#course, ...this.#curves]);
         showMarkup(byId('cautions'), message.verdict.notesHtml);
         this.#offerSizing();
         draw(byId('closer'), message.closer);
@@ -188,16 +201,15 @@ export class WhatIfView {
     const problem = byId('problem');
     byId(this.#asked.now.own === null ? 'progress' : 'yaml').after(problem);
     problem.textContent = text;
-    for (const id of ['headline', 'verdict', 'diagnosis', 'cautions']) byId(id).replaceChildren();
+    for (const id of ['headline', 'verdict', 'checks', 'causes', 'cautions'])
+      byId(id).replaceChildren();
     document.body.dataset.state = 'problem';
   }
 
-  #showAnswer({ figures, before, verdict }: Extract<Content, { kind: 'done' }>): void {
+  #showAnswer({ tiles }: Extract<Content, { kind: 'done' }>): void {
     const changed = changes(this.#asked.now, this.#asked.baseline);
-    byId('figures').replaceChildren(...figureTiles(figures, before));
-    // Beside an outage, a small change of a percentile would mislead.
-    const compared = verdict.hasOutage ? [] : figures;
-    byId('headline').replaceChildren(...headline(changed, compared, before));
+    byId('figures').replaceChildren(...figureTiles(tiles));
+    byId('headline').replaceChildren(...changeChips(changed));
     byId<HTMLButtonElement>('pin').disabled = changed.length === 0;
   }
 
@@ -222,11 +234,9 @@ function draw(place: HTMLElement, drawings: readonly Drawing[]): void {
   const known = new Map([...place.children].map((child) => [child.id, child]));
   const figures = drawings.map(({ id, title, svg, wide }) => {
     const figure =
-      known.get(`figure-${id}`) ??
-      make('figure', { id: `figure-${id}`, class: wide && 'wide' }, make('figcaption', {}, title));
+      known.get(`figure-${id}`) ?? make('figure', { id: `figure-${id}`, class: wide && 'wide' });
     const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement;
-    figure.querySelector('svg')?.remove();
-    figure.append(document.adoptNode(parsed));
+    figure.replaceChildren(make('figcaption', {}, title), document.adoptNode(parsed));
     return figure;
   });
   if (

@@ -1,15 +1,21 @@
 /**
- * Answers the what-if view. It takes two scenarios, sends curves while they run and sends
- * results at the end. A new request cancels the run in progress.
+ * Answers the what-if view. It sends curves while the scenario and its baseline run, then the
+ * results, then the causes that reruns confirm. A new request cancels the run in progress.
  */
-import type { PointSummary, RunResult, Scenario } from '../src/index.ts';
+import type { Scenario } from '../spec/scenario/index.ts';
+import type { Study } from '../src/assess/study.ts';
 import { timelineCsv } from '../src/output/csv-files.ts';
+import { course } from '../src/output/html/course.ts';
+import { withWorstRunFirst } from '../src/output/html/course-figure.ts';
+import type { ReportPoint } from '../src/output/html/inputs.ts';
 import { LIVE_METRICS, liveLines } from '../src/output/html/live-lines.ts';
 import { type Picture, svgOf } from '../src/output/html/picture.ts';
-import { closerPictures, headFigures, memoryFigures } from '../src/output/html/what-if.ts';
-import { type RunVerdict, runVerdict } from '../src/output/html/what-if-verdict.ts';
+import { closerPictures, tilesOf } from '../src/output/html/what-if.ts';
+import { diagnosisHtml, runVerdict } from '../src/output/html/what-if-verdict.ts';
+import { explained } from '../src/questions/cases/explain.ts';
+import { type CasesResult, tableInput } from '../src/questions/cases/result.ts';
 import type { RunSoFar } from '../src/run/create-run.ts';
-import { judgeText } from './judge-text.ts';
+import { judgeBaseline, judgeText } from './judge-text.ts';
 import type { Content, Drawing, PageMessage, PageQuestion } from './messages.ts';
 import { Cancelled, KeptRuns } from './sliced-study.ts';
 
@@ -17,63 +23,37 @@ import { Cancelled, KeptRuns } from './sliced-study.ts';
 const DRAWING_MS = 60;
 const KEPT_MAX = 16;
 
-interface Answer {
-  readonly scenario: Scenario;
-  readonly result: RunResult;
-  readonly summary: PointSummary;
-  readonly verdict: RunVerdict;
-  readonly timelineCsv: string;
-}
-
-const soFar = ({ result: { metrics } }: Answer): RunSoFar => metrics;
-
-/** A baseline is not simulated again. */
 const kept = new KeptRuns(KEPT_MAX);
+/** The latest scenario and baseline by their text. Either may be the next baseline. */
+let recent = new Map<string, ReportPoint | null>();
 /** Id of the latest request. A run for an earlier request stops. */
 let asked = 0;
 
-function send(content: Content): void {
-  const message: PageMessage = { id: asked, content };
+function send(id: number, content: Content): void {
+  const message: PageMessage = { id, content };
   self.postMessage(message);
 }
 
-/** The charts show the first replication of the case that decides. */
-async function simulate(text: string, baseline: Answer | null): Promise<Answer> {
-  const question = asked;
+function studyFor(
+  id: number,
+  draw?: (soFar: RunSoFar, share: number, scenario: Scenario) => void,
+): Study {
   // The first slice is shown at once.
   let drawnMs = Number.NEGATIVE_INFINITY;
-  const study = kept.studyFor({
-    isCancelled: () => question !== asked,
+  return kept.studyFor({
+    isCancelled: () => id !== asked,
     onProgress(run, { scenario }) {
       const { nowNs, horizonNs } = run.progress();
       if (nowNs === 0 || performance.now() - drawnMs < DRAWING_MS) return;
-      sendCurves(scenario, run.soFar(LIVE_METRICS), baseline, nowNs / horizonNs);
+      draw?.(run.soFar(LIVE_METRICS), nowNs / horizonNs, scenario);
       drawnMs = performance.now();
     },
   });
-  const result = await judgeText(text, study);
-  const { summary } = result;
-  const [{ scenario }] = result.asked.points;
-  const runs = result.runsOf(0);
-  if (question !== asked) throw new Cancelled();
-  return {
-    scenario,
-    result: runs[0],
-    summary: summary.points[0],
-    verdict: runVerdict(summary, scenario),
-    timelineCsv: timelineCsv({ summary, results: runs, points: [{ scenario }] }),
-  };
 }
 
-function sendCurves(
-  { warmupNs, horizonNs, kubernetes }: Scenario,
-  now: RunSoFar,
-  baseline: Answer | null,
-  share: number,
-): void {
-  const before = baseline === null ? null : soFar(baseline);
-  const view = { now, baseline: before, warmupNs, horizonNs, kubernetes: kubernetes !== null };
-  send({ kind: 'curves', share, drawings: liveLines(view).map(drawingOf) });
+function pointOf(name: string, { asked: { points }, summary, runsOf }: CasesResult): ReportPoint {
+  const [{ scenario }] = points;
+  return withWorstRunFirst({ name, scenario, summary: summary.points[0], runs: runsOf(0) });
 }
 
 function drawingOf(picture: Picture): Drawing {
@@ -81,41 +61,54 @@ function drawingOf(picture: Picture): Drawing {
   return { id, title, wide, svg: svgOf(picture).markup };
 }
 
-async function answer({ text, baseline }: PageQuestion): Promise<void> {
-  const before = baseline === text ? null : await simulate(baseline, null);
-  const now = await simulate(text, before);
-  sendCurves(now.scenario, soFar(now), before, 1);
-  const points = [before, now].flatMap((one, i) => {
-    if (one === null) return [];
-    const { scenario, summary, result } = one;
-    return [{ name: ['baseline', 'now'][i], scenario, summary, runs: [result] }];
-  });
-  const [figures, others] = [now, before].map((one) =>
-    one === null
-      ? []
-      : [
-          ...headFigures(one.result, one.summary, one.scenario.kubernetes !== null),
-          ...memoryFigures(one.summary, one.scenario),
-        ],
+function hasLengthOf(one: Scenario, other: Scenario): boolean {
+  return one.horizonNs === other.horizonNs && one.warmupNs === other.warmupNs;
+}
+
+async function answer({ id, text, baseline }: PageQuestion): Promise<void> {
+  const draw = (scenario: Scenario, share: number, now: RunSoFar, before?: RunSoFar): void => {
+    send(id, { kind: 'curves', share, drawings: liveLines(scenario, now, before).map(drawingOf) });
+  };
+  const known = baseline === text ? undefined : recent.get(baseline);
+  const result = await judgeText(
+    text,
+    studyFor(id, (soFar, share, scenario) => draw(scenario, share, soFar, known?.runs[0].metrics)),
   );
-  const { digest, eventCount } = now.result;
-  const closer = closerPictures(points).map(drawingOf);
-  send({
+  const now = pointOf('now', result);
+  const { scenario } = now;
+  const [{ metrics, digest, eventCount }] = now.runs;
+
+  let before = known && hasLengthOf(known.scenario, scenario) ? known : null;
+  if (before === null && baseline !== text) {
+    const study = studyFor(id, (soFar, share) => draw(scenario, share, metrics, soFar));
+    const judged = await judgeBaseline(baseline, scenario, study);
+    before = judged && pointOf('baseline', judged);
+  }
+  recent = new Map([
+    [baseline, before],
+    [text, { ...now, name: 'baseline' }],
+  ]);
+
+  draw(scenario, 1, metrics, before?.runs[0].metrics);
+  send(id, {
     kind: 'done',
-    verdict: now.verdict,
+    verdict: runVerdict(result.summary, scenario),
     digest,
     eventCount,
-    figures,
-    before: others,
-    closer,
-    timelineCsv: now.timelineCsv,
+    tiles: tilesOf(now, before),
+    course: course({ ...now, name: '' }).map(drawingOf),
+    closer: closerPictures(now, before).map(drawingOf),
+    timelineCsv: timelineCsv(tableInput(result)),
   });
+  const { summary } = await explained(result, {}, studyFor(id));
+  send(id, { kind: 'diagnosis', html: diagnosisHtml(summary) });
 }
 
 export function takeWhatIf(question: PageQuestion): void {
   asked = question.id;
   answer(question).catch((error: unknown) => {
     if (error instanceof Cancelled) return;
-    send({ kind: 'problem', text: error instanceof Error ? error.message : String(error) });
+    const text = error instanceof Error ? error.message : String(error);
+    send(question.id, { kind: 'problem', text });
   });
 }

@@ -53,8 +53,10 @@ function factsOf(summary: Summary): string {
 
 function replicationsOf({ replications, points }: Summary): string {
   const isPaired = points.some(({ runs }) => runs.some(({ seed }) => isAntitheticSeed(seed)));
-  const word = replications === 1 ? 'replication' : 'replications';
-  return `${replications} ${word}${isPaired ? ' in antithetic pairs' : ''}`;
+  const counts = points.map(({ runs }) => runs.length).sort((a, b) => a - b);
+  const [least, most = 0] = [counts[0], counts.at(-1)];
+  const text = least < most ? `${least} to ${most}` : `${replications}`;
+  return `${text} replication${text === '1' ? '' : 's'}${isPaired ? ' in antithetic pairs' : ''}`;
 }
 
 function pointSections(point: PointSummary): Section[] {

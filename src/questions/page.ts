@@ -38,6 +38,7 @@ export function whatIfPage({ page, worker, pageHash, start }: WhatIfScripts): st
         button('to-sizing', 'Size'),
         button('to-what-if', 'What if?'),
       ),
+      el('p', { id: 'link-notice', class: 'warn', role: 'alert' }),
       sizingView(),
       el(
         'div',
@@ -102,9 +103,14 @@ function answer(): Markup {
     'section',
     { id: 'answer', 'aria-label': 'Answer', tabindex: -1 },
     el('p', { id: 'verdict', role: 'status' }),
-    el('div', { id: 'diagnosis', class: 'diagnosis' }),
     el('p', { id: 'headline', role: 'status' }, 'Simulating …'),
     el('dl', { id: 'figures' }),
+    el(
+      'div',
+      { id: 'diagnosis', class: 'diagnosis' },
+      el('div', { id: 'checks' }),
+      el('div', { id: 'causes' }),
+    ),
     el('progress', { id: 'progress', max: 1, value: 0, 'aria-label': 'simulated so far' }),
     el('pre', { id: 'problem', role: 'alert' }),
     el(
@@ -129,7 +135,7 @@ function curves(): Markup {
       el('span', { class: 'now-line' }),
       'now',
       el('span', { class: 'before-line' }),
-      'baseline',
+      'baseline, run for the same time',
     ),
     el('div', { class: 'pictures', id: 'curves' }),
     el('p', {}, button('csv', 'Download CSV')),

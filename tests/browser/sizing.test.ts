@@ -165,6 +165,15 @@ if (!hasChromium) {
     );
   });
 
+  test('a link with too many nodes says what the page shows instead', async () => {
+    const other = await browser.newPage();
+    await other.goto(`file://${file}#view=size&nodes=30000`);
+    assert.match(await other.innerText('#link-notice'), /nodes=30000.*nodes=500/);
+    await other.fill('#size-nodes', '20');
+    assert.equal(await other.innerText('#link-notice'), '');
+    await other.close();
+  });
+
   test('what-if links open the what-if view, and each view keeps its state', async () => {
     await page.click('#size-back');
     await until('estimate');

@@ -37,7 +37,10 @@ const TITLES = {
   own: "a user's scenario is embedded in the page, runs, and has its markup escaped",
   verdict: 'empty nodes pass only with cautions, and stale figures are dimmed',
   outage: 'killing the etcd leader shows the outage and its length first',
-  width: 'the page fits phone and desktop screens',
+  skew: 'the tiles and the charts show the calls that fail the verdict',
+  nodes: 'a crash of nodes is the cause, and its baseline runs for the same time',
+  typing: 'the baseline of an edit is the scenario before the first keystroke',
+  width: 'the page fits phone and desktop screens, and a phone shows all of the answer',
 };
 
 async function open(browser: Browser, hash: string, width = 1280) {
@@ -61,6 +64,19 @@ function done(page: Page): Promise<unknown> {
   return page.locator('body[data-state=done]').waitFor({ timeout: 120_000 });
 }
 
+function explained(page: Page): Promise<unknown> {
+  return page.locator('#causes[aria-busy=false]').waitFor({ timeout: 120_000 });
+}
+
+function tile(page: Page, label: string): Promise<string> {
+  return page.locator('.tile', { hasText: label }).innerText();
+}
+
+/** A small cluster with a change, and the same cluster as its baseline. */
+function small(change: string): string {
+  return `#nodes=5&pods=1&${change}&vs=nodes%3D5%26pods%3D1`;
+}
+
 function digestHere(text: string): string {
   const { scenario } = parseScenario(text, { file: 'what-if.yaml' });
   const [plan] = planRuns([scenario!]);
@@ -72,7 +88,7 @@ function digestHere(text: string): string {
 }
 
 // A light load, because the tests run it several times in the browser and once in Node.
-const HASH = '#mode=etcd&rate=100&faults=disk-stalls';
+const HASH = '#mode=etcd&rate=100&faults=disk-stalls&vs=mode%3Detcd%26rate%3D100';
 const OWN = `apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: own, description: "<img src=x onerror=alert(1)>" }
@@ -80,6 +96,14 @@ horizon: 2s
 seriesInterval: 500ms
 workload: [{ name: "w</text><script>alert(1)</script>", op: put, rate: 50/s }]
 `;
+
+/** The parts of the answer that are cut off or hidden, or have text below 12 px. */
+const UNREADABLE = `[...document.querySelectorAll('#answer :is(p, div, dl, dt, dd, ul)')]
+  .filter((one) => {
+    const { overflow, display, fontSize } = getComputedStyle(one);
+    return overflow !== 'visible' || display === 'none' || parseFloat(fontSize) < 12;
+  })
+  .map((one) => one.textContent)`;
 
 if (!hasChromium) {
   for (const title of Object.values(TITLES)) {
@@ -102,8 +126,8 @@ if (!hasChromium) {
     const lines = readFileSync(await download.path(), 'utf8')
       .trimEnd()
       .split('\n');
-    // The header, and one row for each of the 20 s.
-    assert.equal(lines.length, 21);
+    // The header, and one row for each of the 30 s.
+    assert.equal(lines.length, 31);
     await page.close();
   });
 
@@ -130,10 +154,8 @@ if (!hasChromium) {
     assert.match(page.url(), /rtt=10&/);
     assert.notEqual(await page.locator('#digest').textContent(), before);
     // The median was about 4 ms. It now exceeds the 10 ms round trip to a follower.
-    const tile = (await page.locator('.tile', { hasText: 'Request, median' }).textContent()) ?? '';
-    assert.match(tile, /^Request, median1\d\.\d ms\d\.\d times as long, was [3-5]\.\d+ ms$/);
-    const headline = (await page.locator('#headline').textContent()) ?? '';
-    assert.match(headline, /^Round trip between members: 1 ms → 10 msRequest, median: /);
+    assert.match(await tile(page, 'p50 of writes'), /\s1\d[\d.]* ms\s+worse, was [3-5][\d.]* ms$/);
+    assert.equal(await page.textContent('#headline'), 'Round trip between members: 1 ms → 10 ms');
     await page.getByLabel('Kill the etcd leader').focus();
     await page.keyboard.press('Space');
     await done(page);
@@ -160,12 +182,12 @@ if (!hasChromium) {
   });
 
   test(TITLES.outage, async ({ browser }) => {
-    const { page } = await openDone(browser, '#mode=cluster&nodes=10&faults=leader-dies');
+    const { page } = await openDone(browser, '#nodes=10&faults=leader-dies&vs=nodes%3D10');
     const outage = /^Fail: the API was away for [\d.]+ s/;
     assert.match(await page.innerText('#verdict'), outage);
     assert.equal(await page.getAttribute('#verdict', 'class'), 'bad');
     assert.match(await page.innerText('#diagnosis'), /etcd writable\s+not for [\d.]+ s/);
-    assert.equal(await page.locator('#headline strong').count(), 0);
+    assert.match(await tile(page, 'API outage'), /worse, was none$/);
     await page.close();
   });
 
@@ -174,7 +196,7 @@ if (!hasChromium) {
     assert.notEqual(await page.getAttribute('#verdict', 'class'), 'good');
     assert.match(await page.innerText('#verdict'), /A real cluster can do worse|^Fail/);
     assert.match(await page.innerText('#cautions'), /no DaemonSets.*1000 production nodes/s);
-    assert.match(await page.innerText('#figures'), /Host memory, peak\s+[\d.]+ [MG]iB/);
+    assert.match(await page.innerText('#figures'), /API server memory\s+[\d.]+ [MG]iB/);
     const opacity = "['figures', 'verdict'].map((id) => getComputedStyle(window[id]).opacity < 1)";
     assert.deepEqual(await page.evaluate(opacity), [false, false]);
     const click = "document.getElementById('cores-2').click()";
@@ -182,10 +204,50 @@ if (!hasChromium) {
     await page.close();
   });
 
+  test(TITLES.skew, async ({ browser }) => {
+    const { page } = await openDone(browser, small('skew=90'));
+    const [share] = /[\d.]+ %/.exec(await page.innerText('#verdict')) ?? [];
+    assert.match(await tile(page, '(401)'), new RegExp(`\\s${share}\\s+worse, was 0 %$`));
+    assert.match((await page.textContent('#figure-live-errors')) ?? '', /status 401/);
+    assert.equal(await page.locator('.better').count(), 0);
+    await page.close();
+  });
+
+  test(TITLES.nodes, async ({ browser }) => {
+    const { page } = await openDone(browser, small('faults=nodes-die'));
+    assert.match(await tile(page, 'nodes NotReady'), /1 of 5\s+worse, was 0 of 5$/);
+    // The run waits 300 s for the evictions. At one pod per second, the baseline starts as many.
+    const [now, before] = (await tile(page, 'pods started')).match(/\d+/g)!.map(Number);
+    assert.ok(now > 300 && (before ?? now) > 300, `${now}, was ${before}`);
+    assert.equal(await page.locator('#figure-live-nodes, #figure-live-serving').count(), 2);
+    await explained(page);
+    assert.match(await page.innerText('#causes'), /^Cause\s+the fault "node-crash"/);
+    await page.close();
+  });
+
+  test(TITLES.typing, async ({ browser }) => {
+    const { page } = await openDone(browser, '#mode=etcd&rate=50&vs=mode%3Detcd%26rate%3D50');
+    const [served] = /[\d.]+\/s/.exec(await tile(page, 'requests served')) ?? [];
+    const text = await page.inputValue('#yaml');
+    await page.click('#source summary');
+    for (const typed of ['/s', '1/s', '100/s'])
+      await page.fill('#yaml', text.replace('50/s', typed));
+    await done(page);
+    assert.ok((await tile(page, 'requests served')).endsWith(`was ${served}`));
+    await page.reload();
+    await done(page);
+    assert.ok((await tile(page, 'requests served')).endsWith(`was ${served}`));
+    await page.close();
+  });
+
   test(TITLES.width, async ({ browser }) => {
     for (const width of [360, 1280]) {
       const { page } = await openDone(browser, HASH, width);
       assert.equal(await page.evaluate('document.documentElement.scrollWidth'), width);
+      await explained(page);
+      assert.deepEqual(await page.evaluate(UNREADABLE), []);
+      const { y } = (await page.locator('#curves').boundingBox())!;
+      assert.ok(y < 2 * 800, `the charts start at ${y} px`);
       await page.close();
     }
   });

@@ -105,6 +105,21 @@ test('the scenario in the report parses as YAML with its description intact', as
   assert.equal(yaml.metadata.description, EVIL);
 });
 
+test('a sweep report marks the compaction, and has no empty or repeated chart', async () => {
+  const axis = ['--nodes', '3', '-s', 'disk=nvme,hdd', '--executor', 'in-process'];
+  await call(['sweep', 'light', ...axis, '--out', at('light')]);
+  const html = await report('light');
+  const captions = [...html.matchAll(/<figcaption>([^<]*)</g)].map((match) => match[1]);
+  assert.deepEqual(captions, [...new Set(captions)]);
+  // The cluster starts one pod. Its figure and its threshold have the same curve.
+  assert.deepEqual(
+    captions.filter((caption) => /pod|start-up/i.test(caption)),
+    ['p50 of start-up, by disk', 'Latency by stage: pod start-up'],
+  );
+  assert.match(html, /What happened.*compaction, running at 5\.00 s/);
+  assert.match(html, /<text class="fault-text small"[^>]*>compaction</);
+});
+
 test('a sweep report has a chart per axis, threshold lines and per-point sections', async () => {
   const html = await report('many');
   const captions = [...html.matchAll(/<figcaption>([^<]*)</g)].map((match) => match[1]);

@@ -3,7 +3,6 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { judgeRuns } from '../../src/assess/judge.ts';
-import { headFigures } from '../../src/output/html/what-if.ts';
 import { above, assertShape, between, including, type Shape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { assertFailsBy, HEAD, judged, type Loss } from './support.ts';
@@ -171,14 +170,6 @@ test('searches fail on unfinished work by default, but ignore pods that never fi
   };
   assert.equal(verdictOf(), 'good');
   assert.equal(verdictOf(`faults=[{ at: 3s, ${NO_MANAGER} }]`), 'bad');
-});
-
-test('the what-if page reports pods that were never created', () => {
-  const fault = `faults=[{ at: 3s, ${NO_MANAGER} }]`;
-  const { scenario, run } = judged(CLUSTER, [loadOf('create: { replicas: 2 }'), fault]);
-  const figures = headFigures(run, judgeRuns(scenario, [run]).summary, true);
-  const { text, lost } = figures.find(({ name }) => name === 'Offered work done') ?? {};
-  assert.deepEqual([text, lost], ['0 %', '2 of 2 pods never created']);
 });
 
 test('a /readyz poll that never returns counts against availability', () => {

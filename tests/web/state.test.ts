@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { CONTROLS, FAULTS } from '../../web/controls.ts';
+import { linkNotice } from '../../web/link-notice.ts';
 import {
   changes,
   INITIAL,
@@ -49,6 +50,12 @@ test('the URL round-trips the state and baseline, and ignores invalid values', (
     ...INITIAL,
     faults: ['disk-stalls'],
   });
+});
+
+test('a notice names only the values of a link that the page does not use', () => {
+  const used = { nodes: 50, rtt: '5', faults: 'a,b' };
+  assert.equal(linkNotice('#rtt=5&faults=b,a&vs=rtt%3D1&constructor=1', used), '');
+  assert.match(linkNotice('#nodes=7&rtt=5&faults=a,x', used), /nodes=7, faults=a,x,.*nodes=50/);
 });
 
 test('the default baseline uses the same mode as the state', () => {

@@ -127,7 +127,7 @@ export function courseFigure(point: PointSummary, run: RunResult): CourseFigure 
   for (const wanted of candidates) {
     const figure = figureIn(run, wanted);
     const isMissed = missed.some((one) => one === wanted);
-    if (figure && (isMissed || figure.points.some(({ y }) => y > 0))) return figure;
+    if (figure && (isMissed || figure.points.filter(({ y }) => y > 0).length > 1)) return figure;
   }
   return null;
 }

@@ -14,7 +14,7 @@ import { LEFT, lineChart, RIGHT, WIDTH } from './line-chart.ts';
 import { shorten } from './marks.ts';
 import { el, fragment, type Markup } from './markup.ts';
 import { type Picture, slug } from './picture.ts';
-import { faultSpans, leaderEvents } from './time-lines.ts';
+import { compactionSpans, faultSpans, leaderEvents } from './time-lines.ts';
 
 /** In seconds. */
 interface Period {
@@ -24,7 +24,7 @@ interface Period {
 }
 
 export interface CourseLane {
-  readonly group: 'fault' | 'step' | 'health';
+  readonly group: 'fault' | 'etcd' | 'step' | 'health';
   readonly label: string;
   readonly periods: readonly Period[];
 }
@@ -59,6 +59,14 @@ function faultLanes({ metrics }: RunResult, { diagnosis }: PointSummary): Course
       }),
     )
     .sort((a, b) => isCause(b) - isCause(a));
+}
+
+function compactionLanes({ metrics }: RunResult): CourseLane[] {
+  return compactionSpans(metrics.events).map(({ label, from, to }) => ({
+    group: 'etcd',
+    label,
+    periods: [{ from, to, state: 'running' }],
+  }));
 }
 
 /** In the order of time. If there are too many, the failed and the longest ones come first. */
@@ -103,6 +111,7 @@ function healthLanes({ health, simulatedNs }: RunResult, point: PointSummary): C
 export function lanesOf(run: RunResult, point: PointSummary): CourseLane[] {
   return [
     ...capped(faultLanes(run, point), 'fault'),
+    ...compactionLanes(run),
     ...capped(stepLanes(run), 'step'),
     ...capped(healthLanes(run, point), 'signal'),
   ];
@@ -146,7 +155,7 @@ function figureChart({ name, summary, runs }: ReportPoint): Picture {
     .filter((y) => y > 0)
     .sort((a, b) => a - b);
   const isWide = unit === 's' && values[values.length - 1] > LINEAR_RANGE_MAX * values[0];
-  const which = [name, runs.length > 1 && `replication ${run.replication}`].filter(Boolean);
+  const which = [name, runs.length > 1 && `one of ${runs.length} runs`].filter(Boolean);
   const interval = formatSeconds(run.metrics.seriesIntervalNs / NS_PER_S);
   const events = leaderEvents(run.metrics.events);
   const notes = [

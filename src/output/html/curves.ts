@@ -2,11 +2,13 @@
 
 import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { RealRange } from '../../analyze/figures/real-range.ts';
+import type { ShownFigure } from '../../analyze/figures/subject-figures.ts';
 import { figureValues } from '../../analyze/runs/figure-values.ts';
 import { WHOLE_RUN } from '../../analyze/runs/window.ts';
 import { estimate } from '../../analyze/statistics/estimate.ts';
 import { judgesFigure } from '../../analyze/verdicts/range-risks.ts';
 import { estimateOf, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
 import { figureOf } from '../diagnosis/asked-figures.ts';
 import { capitalized } from '../diagnosis/felt-text.ts';
 import { axisTitle } from '../diagnosis/point-name.ts';
@@ -43,12 +45,28 @@ interface FigureAt {
 }
 
 const FIGURES_MAX = 8;
+/** Two curves look alike if they differ by at most this share. */
+const ALIKE = 0.1;
 
 function sweptAxes(points: readonly ReportPoint[], axes: readonly string[]): string[] {
   return axes.filter((axis) => new Set(points.map(({ summary }) => summary.axes[axis])).size > 1);
 }
 
-/** A chart for each figure of the sweep's table that is not always zero, over each axis. */
+/** A flat line says nothing, unless it misses a limit. */
+function isTelling(all: readonly FigureAt[]): boolean {
+  const misses = all.some(({ threshold }) => threshold && isMiss(threshold.verdict));
+  const values = new Set(all.map(({ value }) => value));
+  return values.size > 1 || (misses && !values.has(null));
+}
+
+/** Whether the chart of a figure has this threshold's limit, and nearly its value. */
+function isDrawn({ point, value, threshold }: FigureAt, drawn: readonly ShownFigure[]): boolean {
+  const name = threshold && drawn.find((one) => judgesFigure(threshold, one.name))?.name;
+  const own = name ? figureOf(point.summary, name) : undefined;
+  return own !== undefined && value !== null && Math.abs(own.value - value) <= ALIKE * value;
+}
+
+/** A chart for each figure of the sweep's table, over each axis. */
 export function figureCurves(points: readonly ReportPoint[], axes: readonly string[]): Picture[] {
   const swept = sweptAxes(points, axes);
   return mainFigures(points.map(({ summary }) => summary)).flatMap(({ name, label, unit }) => {
@@ -58,7 +76,7 @@ export function figureCurves(points: readonly ReportPoint[], axes: readonly stri
       return { point, value, low, high, unit, threshold, real };
     });
     const title = capitalized(label);
-    if (!all.some(({ value }) => value)) return [];
+    if (!isTelling(all)) return [];
     return swept.map((axis) => curve({ title, word: '' }, axis, axes, all));
   });
 }
@@ -67,10 +85,11 @@ export function figureCurves(points: readonly ReportPoint[], axes: readonly stri
 export function curves(points: readonly ReportPoint[], axes: readonly string[]): Picture[] {
   const swept = sweptAxes(points, axes);
   if (swept.length === 0) return [];
+  const drawn = mainFigures(points.map(({ summary }) => summary));
   const known = figuresOf(points)
     .slice(0, FIGURES_MAX)
     .map((figure) => ({ figure, at: points.map((point) => figureAt(figure, point)) }))
-    .filter(({ at }) => at.some(({ value }) => value !== null));
+    .filter(({ at }) => isTelling(at) && !at.every((one) => isDrawn(one, drawn)));
   return swept.flatMap((axis) => known.map(({ figure, at }) => curve(figure, axis, axes, at)));
 }
 

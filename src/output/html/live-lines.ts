@@ -2,7 +2,8 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Labels } from '../../../engine/metrics/index.ts';
-import { isAvailable, REQUEST_METRIC, REQUESTS_METRIC } from '../../analyze/runs/outcome.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { REQUEST_METRIC, REQUESTS_METRIC } from '../../analyze/runs/outcome.ts';
 import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
 import type { RunSoFar } from '../../run/create-run.ts';
 import { type ChartAxis, type ChartSeries, lineChart } from './line-chart.ts';
@@ -19,7 +20,7 @@ import {
 interface Curve extends Grouping {
   readonly id: string;
   readonly title: string;
-  readonly unit: 's' | '1/s';
+  readonly unit: 's' | '1/s' | '1';
 }
 
 const API_LATENCY = 'apiserver_request_duration_seconds';
@@ -33,12 +34,20 @@ function isShortCall({ verb, scope }: Labels): boolean {
   return scope === 'resource' && !/^(LIST|WATCH|CONNECT)$/.test(verb ?? '');
 }
 
+/** Whether a healthy cluster does not give this answer. It does give a 404 or a 409. */
+function isFailure({ code = '', subresource }: Labels): boolean {
+  return /^(401|408|5\d\d)$/.test(code) || (code === '429' && subresource !== 'eviction');
+}
+
 const CLUSTER: readonly Curve[] = [
   slowest('api', 'Slowest API call', API_LATENCY, (labels) => (isShortCall(labels) ? 'all' : '')),
-  slowest('pods', 'Slowest pod start-up', POD_STARTUP_METRIC, all),
-  answers('answers', 'API calls per second', API_REQUESTS, (labels) =>
-    isAvailable(labels) ? 'succeeded' : 'failed',
+  answers('answers', 'API calls per second', API_REQUESTS, all),
+  answers('errors', 'API errors per second', API_REQUESTS, (labels) =>
+    isFailure(labels) ? `status ${labels.code}` : '',
   ),
+  count('serving', 'Pods serving', 'wavetank_pods_serving'),
+  count('nodes', 'Nodes marked NotReady', 'node_collector_unhealthy_nodes_in_zone'),
+  slowest('pods', 'Slowest pod start-up', POD_STARTUP_METRIC, all),
   slowest('fsync', 'Slowest etcd fsync', FSYNC, all),
 ];
 
@@ -57,46 +66,37 @@ function answers(id: string, title: string, metric: string, line: Grouping['line
   return { id, title, metric, line, field: 'rate', merge: 'add', unit: '1/s' };
 }
 
+function count(id: string, title: string, metric: string): Curve {
+  return { id, title, metric, line: all, field: 'value', merge: 'add', unit: '1' };
+}
+
 /** The metrics that the live charts plot. */
 export const LIVE_METRICS: readonly string[] = [
   ...new Set([...CLUSTER, ...ETCD].map(({ metric }) => metric)),
 ];
 
-export interface LiveView {
-  readonly now: RunSoFar;
-  /** Null if there is no run to compare with. */
-  readonly baseline: RunSoFar | null;
-  /** The scenario's warm-up, during which caches fill. It is not plotted. */
-  readonly warmupNs: number;
-  readonly horizonNs: number;
-  readonly kubernetes: boolean;
-}
-
-/** Returns one chart per curve. The set of charts stays the same throughout the run. */
-export function liveLines({ now, baseline, kubernetes, ...times }: LiveView): Picture[] {
-  const [from, to] = [times.warmupNs / NS_PER_S, times.horizonNs / NS_PER_S];
+/** Returns a chart for each curve that either run has. The warm-up is not plotted. */
+export function liveLines(scenario: Scenario, now: RunSoFar, baseline?: RunSoFar): Picture[] {
+  const [from, to] = [scenario.warmupNs / NS_PER_S, scenario.horizonNs / NS_PER_S];
   const axis: ChartAxis = { label: 'simulated time', kind: 'linear', unit: 's', from, to };
-  const curvesOf = (curve: Curve, run: RunSoFar): ChartSeries[] =>
-    seriesOf(curve, run).map((one) => ({
-      ...one,
-      points: one.points.filter(({ x }) => x >= from),
-    }));
-  const spans = faultSpans(now.events);
-  return (kubernetes ? CLUSTER : ETCD).map((curve) => {
-    const before = baseline === null ? [] : curvesOf(curve, baseline);
+  return (scenario.kubernetes ? CLUSTER : ETCD).flatMap((curve) => {
+    const before = baseline ? seriesOf(curve, baseline) : [];
+    const series = [
+      ...seriesOf(curve, now),
+      ...before.map((one) => ({ ...one, name: `${one.name}, baseline`, before: true })),
+    ].map((one) => ({ ...one, points: one.points.filter(({ x }) => x >= from && x <= to) }));
+    if (!series.some(({ points }) => points.some(({ y }) => y > 0))) return [];
     return lineChart({
       id: `live-${curve.id}`,
       title: curve.title,
       x: axis,
       y: { label: '', unit: curve.unit, kind: 'linear' },
-      series: [
-        ...curvesOf(curve, now),
-        ...before.map((one) => ({ ...one, name: `${one.name}, baseline`, before: true })),
-      ],
-      spans,
+      series,
+      spans: faultSpans(now.events),
       events: leaderEvents(now.events),
       dense: true,
-      keyless: true,
+      marksLonePoints: true,
+      keyless: curve.id !== 'errors',
     });
   });
 }

@@ -92,7 +92,8 @@ function timeLine(run: RunResult, wanted: Wanted, frame: Frame): Picture | null 
   const unit = unitOf(wanted, tally);
   const scale = tally === undefined ? 1 : scaleOf(tally.unit);
   const known = [...lines].filter(([, values]) => values.some((value) => value > 0));
-  if (known.length === 0) return null;
+  // A single sample has no course.
+  if (!known.some(([, values]) => values.filter(Number.isFinite).length > 1)) return null;
   const shown = known.slice(0, SERIES_COLORS);
   return lineChart({
     ...frame(wanted.title),
@@ -166,7 +167,7 @@ function utilization(run: RunResult, point: ReportPoint, frame: Frame): Picture 
   });
   if (lines.length === 0) return null;
   return lineChart({
-    ...frame('Busiest resources'),
+    ...frame('Utilization over time'),
     y: { label: 'utilization', unit: 'ratio', kind: 'linear' },
     series: lines,
   });
@@ -183,7 +184,9 @@ function frameOf(run: RunResult, prefix: string): Frame {
     from: 0,
     to: run.simulatedNs / NS_PER_S,
   };
-  const spans = faultSpans(run.metrics.events).slice(0, SPANS_MAX);
+  const spans = [compactionSpans, faultSpans]
+    .flatMap((spansOf) => spansOf(run.metrics.events))
+    .slice(0, SPANS_MAX);
   const events = leaderEvents(run.metrics.events);
   return (title) => ({
     id: slug(`time ${prefix} ${title}`),
@@ -192,6 +195,7 @@ function frameOf(run: RunResult, prefix: string): Frame {
     spans,
     events,
     dense: true,
+    marksLonePoints: true,
   });
 }
 
@@ -207,6 +211,12 @@ export function faultSpans(events: readonly EventRow[]): ChartSpan[] {
     }
   }
   return open.map((span) => (Number.isNaN(span.to) ? { ...span, to: span.from } : span));
+}
+
+export function compactionSpans(events: readonly EventRow[]): ChartSpan[] {
+  return events
+    .filter(({ kind }) => kind === 'compaction')
+    .map(({ timeNs }) => ({ label: 'compaction', from: timeNs / NS_PER_S, to: timeNs / NS_PER_S }));
 }
 
 export function leaderEvents(events: readonly EventRow[]): ChartSpan[] {

@@ -14,17 +14,16 @@ import { noteBlocks } from '../render/views.ts';
 export interface RunVerdict {
   readonly text: string;
   readonly tone: Tone;
-  /** The cause, the remedy, and the checks that do not pass. */
-  readonly diagnosisHtml: string;
+  /** The checks that do not pass. */
+  readonly checksHtml: string;
   readonly notesHtml: string;
-  readonly hasOutage: boolean;
 }
 
 /** More rows would push the charts off the screen. */
 const ROWS_MAX = 4;
 
 export function runVerdict(summary: Summary, scenario: Scenario): RunVerdict {
-  const { verdict, diagnosis } = opening(summary, { exitCode: false });
+  const { verdict } = opening(summary, { exitCode: false });
   const missed = checkRows(summary.points[0]).filter((row) => !isGood(row));
   // Readers size real clusters by this page, so it also has the cautions of a plan.
   const ofPlan = cautionsOf(scenario).filter((text) =>
@@ -35,11 +34,15 @@ export function runVerdict(summary: Summary, scenario: Scenario): RunVerdict {
     ...ofPlan.map((text) => ({ label: 'Caution', text, isProminent: true }) as const),
   ];
   const rest = {
-    hasOutage: missed.some(({ state }) => state === 'outage'),
-    diagnosisHtml: blocksMarkup([...diagnosis, ...firstRows(missed, ROWS_MAX)]).markup,
+    checksHtml: blocksMarkup(firstRows(missed, ROWS_MAX)).markup,
     notesHtml: blocksMarkup(noteBlocks(notes)).markup,
   };
   if (verdict.tone !== 'good' || notes.length === 0) return { ...verdict, ...rest };
   const text = `${verdict.text} A real cluster can do worse: see ${counted(notes.length, 'caution')} below.`;
   return { text, tone: 'warn', ...rest };
+}
+
+/** The cause and the remedy, or the room that is left. */
+export function diagnosisHtml(summary: Summary): string {
+  return blocksMarkup(opening(summary).diagnosis).markup;
 }
