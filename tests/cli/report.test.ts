@@ -230,7 +230,7 @@ test('run writes extra exports with --out and terminal plots with --plot', async
   assert.ok(printed.err.includes(`also: ${join(at('more'), 'report.html')}`));
   assert.match(readFileSync(at('more/report.html'), 'utf8'), /^<!doctype html>/);
   assert.ok(visible(at('more-tables')).includes('metrics.parquet'));
-  assert.match(printed.out, /Busiest resources: .*\n.*┤/);
+  assert.match(printed.out, /Utilization over time: .*\n.*┤/);
   assert.match(printed.out, / p10 .* p50 .*\n +percentile of wavetank_client_request_duration/);
 });
 
