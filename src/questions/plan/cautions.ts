@@ -1,4 +1,7 @@
-/** What a reader must know besides the plan: what it assumed, replaced or left out. */
+/**
+ * Selects the notes of a plan from src/analyze/notes/all-notes.ts, and adds what the planner itself
+ * replaced or left out.
+ */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { etcdDisks } from '../../analyze/figures/disk-stalls.ts';

@@ -25,7 +25,8 @@ import { atProvider, checkTier, providerFlags, providerOf } from '../providers/p
 import type { Capacity } from '../search/bisection.ts';
 import { conditionalPlans } from './conditional-plan.ts';
 import { CapacityEstimate, inRange, shrunkRunsOf } from './estimate.ts';
-import { estimatedCapacity } from './estimated.ts';
+import { estimatedCapacity } from './from-estimate.ts';
+import { type CapacitySearch, searchedCapacity } from './from-runs.ts';
 import {
   type ConstantsInterval,
   dependsOnCosts,
@@ -40,7 +41,6 @@ import { growsCluster, type Question } from './question.ts';
 import { recoveryLimit } from './recovery-limit.ts';
 import type { CapacityResult, EstimatedCapacity, FoundCapacity } from './result.ts';
 import { searchLimit, undecidedOf } from './search.ts';
-import { type CapacitySearch, searchedCapacity } from './searched.ts';
 import { refuseUntestedSearch } from './varied-field.ts';
 
 /** A simulated scenario and its values of the varied parameters. */

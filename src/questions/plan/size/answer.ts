@@ -70,6 +70,22 @@ function titleOf(answers: readonly SizeResult[]): string {
   return `${what} for ${answers.length} cluster sizes${profile ? ` (${profile} profile)` : ''}${end}`;
 }
 
+/** The screen has the warnings of the rows with a plan. The details have the notes of all rows. */
+function notesOfAll(
+  all: readonly SizeResult[],
+  planned: readonly SizeResult[],
+  last: SizeResult,
+): PlanNote[] {
+  const warningsOf = ({ notes }: SizeResult): PlanNote[] => notes.filter((one) => one.isProminent);
+  const others = [
+    ...all.flatMap((one) => [...planWarnings(one), ...warningsOf(one)]),
+    ...all.flatMap(({ notes }) => notes),
+  ];
+  // The last row comes first, because a larger cluster has the warnings of a smaller one.
+  const shown = [...planWarnings(last), ...[last, ...planned].flatMap(warningsOf)];
+  return [...shown, ...others.map(({ text }) => remark(text))];
+}
+
 function sizesScreen(answers: readonly SizeResult[]): Answer {
   const planned = answers.filter(({ verdict }) => verdict !== 'bad');
   const last = planned.at(-1) ?? answers[0];
@@ -87,13 +103,6 @@ function sizesScreen(answers: readonly SizeResult[]): Answer {
   const tiers = planned.flatMap(({ managed }) =>
     managed?.note ? `${managed.tier}: ${managed.note}` : [],
   );
-  const prominent = (notes: readonly PlanNote[]) => notes.filter((one) => one.isProminent);
-  // The last row comes first, because a larger cluster has the warnings of a smaller one.
-  const warnings = [...planWarnings(last), ...[last, ...planned].flatMap(({ notes }) => notes)];
-  const all = [
-    ...answers.flatMap((one) => [...planWarnings(one), ...prominent(one.notes)]),
-    ...answers.flatMap(({ notes }) => notes),
-  ];
   const isEstimate = planned.some((one) => one.isEstimate);
   const tone = (['bad', 'warn'] as const).find((one) => answers.map(sizeTone).includes(one));
   return {
@@ -123,7 +132,7 @@ function sizesScreen(answers: readonly SizeResult[]): Answer {
       ...assumedParts(last.managed, last.plan),
       paragraphs('', [marginLine(last)]),
     ],
-    notes: planNotes([...prominent(warnings), ...all.map(({ text }) => remark(text))]),
+    notes: planNotes(notesOfAll(answers, planned, last)),
     footer: isEstimate ? 'Estimates; drop --estimate to confirm them.' : '',
   };
 }

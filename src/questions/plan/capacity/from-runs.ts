@@ -27,7 +27,7 @@ import { latencyError } from '../limits/margin.ts';
 import { storeOn } from '../limits/store.ts';
 import { bottlenecksAt, isConstant, limitingCause, rankedLimits } from './bottleneck.ts';
 import type { CapacityEstimate } from './estimate.ts';
-import { estimatedStore, textIn } from './estimated.ts';
+import { estimatedStore, textIn } from './from-estimate.ts';
 import type { ConstantsInterval, Searched } from './interval.ts';
 import { type Planned, peakIn } from './plan.ts';
 import { growsCluster, notesAt, type Question } from './question.ts';
