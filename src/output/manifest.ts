@@ -25,7 +25,7 @@ export interface ManifestInput {
   readonly volatile: Readonly<Record<string, unknown>>;
 }
 
-/** Exit code of an interrupted command (src/cli/terminal/exit-codes.ts). It overrides threshold verdicts. */
+/** Exit code of an interrupted command. It overrides threshold verdicts. */
 const INTERRUPTED = 105;
 
 export function manifest(input: ManifestInput): string {

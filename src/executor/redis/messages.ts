@@ -13,7 +13,7 @@ import { decodeRun, encodeRun } from '../../run/result-codec.ts';
 import { decodePlain, encodePlain } from './plain-data.ts';
 
 /** A batch of runs sent to one worker. */
-export interface RunBatch {
+export interface QueuedBatch {
   /** ID of the sweep that receives the results. */
   readonly sweep: string;
   readonly scenarios: readonly string[];
@@ -34,7 +34,7 @@ export interface KeyedPlan {
 export const PARCEL_RUNS_MAX = 64;
 const RESULT_BYTES_MAX = 512 * 1024 * 1024 - 1;
 
-export function packBatch(sweep: string, runs: readonly KeyedPlan[]): RunBatch {
+export function packBatch(sweep: string, runs: readonly KeyedPlan[]): QueuedBatch {
   const scenarios = [...new Set(runs.map(({ plan }) => plan.scenario))];
   return {
     sweep,
@@ -62,7 +62,7 @@ function readScenario(text: string): Scenario {
 
 /** Throws if the batch is malformed, or if a scenario is not the one that its key names. */
 export function unpackBatch(data: unknown): { sweep: string; runs: KeyedPlan[] } {
-  const { sweep, scenarios, runs } = Object(data) as Partial<RunBatch>;
+  const { sweep, scenarios, runs } = Object(data) as Partial<QueuedBatch>;
   if (typeof sweep !== 'string' || !/^[\w-]{1,64}$/.test(sweep)) throw refuse('nobody asked');
   if (!Array.isArray(scenarios) || !Array.isArray(runs) || runs.length > PARCEL_RUNS_MAX) {
     throw refuse('no list of runs');

@@ -145,7 +145,7 @@ const CONTROL_PLANE = [
   'cloud-controller-manager',
 ];
 
-/** Of several components with a name, those of the control plane get it, if their version has it. */
+/** If several components share a name, those of the control plane whose version has it get it. */
 export function sharing(
   present: readonly ComponentSetting[],
   version: string,
