@@ -120,6 +120,12 @@ test('a sweep report marks the compaction, and has no empty or repeated chart', 
   assert.match(html, /<text class="fault-text small"[^>]*>compaction</);
 });
 
+test('a sweep report gives the range of replications if its points differ in them', async () => {
+  const axis = ['-s', 'replications=1,2', '--executor', 'in-process'];
+  await call(['sweep', at('s.yaml'), ...axis, '--out', at('seeds')]);
+  assert.match(await report('seeds'), /1 to 2 replications/);
+});
+
 test('a sweep report has a chart per axis, threshold lines and per-point sections', async () => {
   const html = await report('many');
   const captions = [...html.matchAll(/<figcaption>([^<]*)</g)].map((match) => match[1]);
