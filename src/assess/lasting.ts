@@ -1,8 +1,10 @@
 /** Extends a run with `horizon: auto` until its verdict is known. */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { stepName } from '../../spec/objects/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { RECOVERY_SECONDS_MAX } from '../analyze/drills/drills.ts';
+import { workLeft } from '../analyze/runs/work.ts';
 import { BURST_MARGIN, unreachedOf } from '../analyze/verdicts/doubts.ts';
 import { verdictOf } from '../analyze/verdicts/objections.ts';
 import { isStationary } from '../analyze/verdicts/point-verdict.ts';
@@ -48,7 +50,7 @@ function burstProgress({ scenario, point }: Assessed): { done: number; left: num
   for (const work of point.work ?? []) {
     if (!names.includes(work.load)) continue;
     progress.done += work.succeeded;
-    progress.left += work.pending + work.overdue + work.neverAttempted;
+    progress.left += workLeft(work);
   }
   return progress;
 }

@@ -72,7 +72,7 @@ function nodes(down: number, seconds: number, isOutage = false): HealthRecord {
 function healthVerdict(before: HealthRecord, ...afters: HealthRecord[]): string {
   // Only the seed and the health are read.
   const run = (record: HealthRecord, i: number) =>
-    ({ seed: `${i}`, health: [record] }) as unknown as RunResult;
+    ({ seed: `${i}`, health: [record], unrecorded: [] }) as unknown as RunResult;
   const pairs = afters.map((after, i) => ({ before: run(before, i), after: run(after, i) }));
   return healthChanges(pairs, DEFAULT_TOLERANCES)
     .map(({ verdict, measure }) => `${verdict} ${measure}`)

@@ -222,3 +222,8 @@ export function idleWorkText(work: WorkSummary): string {
     ? `${countText(work.unschedulable)} ${whole} fit on no node`
     : `none ${whole} had finished when the window ended`;
 }
+
+/** What the load had still to do when its runs ended. */
+export function workLeft({ pending, overdue, neverAttempted }: WorkSummary): number {
+  return pending + overdue + neverAttempted;
+}

@@ -1,6 +1,7 @@
 /** Finds what the runs of a point leave open: an event after their end, or a missing condition. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import { stepName } from '../../../spec/objects/index.ts';
 import type { FaultScenario, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
 import { isOpenEnded } from '../../scenario/derived/open-ended.ts';
@@ -10,6 +11,7 @@ import { burstsOf } from '../cluster/subjects.ts';
 import { scaleUpOf } from '../figures/scale-up.ts';
 import { isNearCollapse } from '../runs/recovery/recovery.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
+import { workLeft, workOf } from '../runs/work.ts';
 import { onCredits } from './credits.ts';
 import { harmAfterFaults, RECOVERY_NS_MAX } from './harms.ts';
 import type { Unreached, VerdictDoubt } from './objections.ts';
@@ -53,11 +55,14 @@ function countdowns({ countdowns = [], simulatedNs, metrics }: RunResult): Unrea
 }
 
 function startingPods(scenario: Scenario, run: RunResult): Unreached[] {
-  const scaleUp = scaleUpOf(run, scenario);
-  if (scaleUp?.state !== 'cut-short') return [];
+  // Pods of another load, or those that replace the burst's, can also be starting at the end.
+  const open = workOf([run]).filter((work) => workLeft(work) > 0);
+  const burst = burstsOf(scenario).find((one) => open.some(({ load }) => load === stepName(one)));
+  const scaleUp = burst && scaleUpOf(run, scenario);
+  if (burst === undefined || scaleUp?.state !== 'cut-short') return [];
   const { wanted, running, perSecond } = scaleUp;
   const leftNs = perSecond === null ? run.simulatedNs : (NS_PER_S * (wanted - running)) / perSecond;
-  const [{ name }] = burstsOf(scenario);
+  const { name } = burst;
   return [{ event: 'pods', name, horizonNs: run.simulatedNs + BURST_MARGIN * leftNs }];
 }
 

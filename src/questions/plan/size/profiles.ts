@@ -15,6 +15,7 @@ export function profileSettings(nodes: number, profile: Profile = 'typical'): st
   return [
     `metadata.name=${nodes} nodes`,
     `kubernetes.nodeGroups.worker.count=${nodes}`,
-    `kubernetes.production.profile=${profile}`,
+    // The template has this one, and the user can turn it off.
+    ...(profile === 'typical' ? [] : [`kubernetes.production.profile=${profile}`]),
   ];
 }
