@@ -218,7 +218,7 @@ export function stagesSection(point: PointSummary): Section[] {
 }
 
 export function utilizationSection(point: PointSummary): Section[] {
-  const { ranking, busiest, nextBusiest, mostWaiting } = point.bottlenecks;
+  const { ranking, busiest, nextBusiest } = point.bottlenecks;
   if (ranking.length === 0) return [];
   const rows = ranking.slice(0, RANKING_ROWS).map((rank) => {
     const { mean, low, high } = rank.utilization;
@@ -236,8 +236,7 @@ export function utilizationSection(point: PointSummary): Section[] {
   });
   const heads = ['busy', '95 % CI', 'share of waiting', 'mean wait', 'longest', 'longest queue'];
   const next = nextBusiest === '' ? '' : `, next ${nextBusiest}`;
-  const most = mostWaiting === '' ? 'No significant queueing.' : `Most queueing: ${mostWaiting}.`;
-  const busy = lines(`Busiest: ${busiest}${next}. ${most}`);
+  const busy = lines(`Busiest: ${busiest}${next}.`);
   return [section('Utilization', table(['resource', ...heads.map(right)], rows), busy)];
 }
 

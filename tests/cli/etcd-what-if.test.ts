@@ -81,14 +81,14 @@ test('attributes the delay of requests through a follower to the peer network', 
 test('run also judges the slow member as the leader, unless a leader is chosen', async () => {
   const slow = ['run', file, '-s', 'etcd.overrides={ etcd/1: { disk: { fsync: 25ms } } }'];
   const both = await wavetank(...slow);
-  const conditionsIn = (printed: typeof both) =>
-    JSON.parse(replyOf(printed).json!()).points[0].diagnosis.conditions ?? [];
-  assert.equal(both.code, 0);
-  assertShape(conditionsIn(both).at(-1), { set: ['etcd.firstLeader=etcd/1'], state: 'fails' });
+  const assessmentIn = (printed: typeof both) =>
+    JSON.parse(replyOf(printed).json!()).points[0].assessment;
+  assert.equal(both.code, 99);
+  assertShape(assessmentIn(both), { leader: 'etcd/1', decidedBy: 'leader' });
   record(answerText(both));
-  const chosen = await wavetank(...slow, '-s', 'etcd.firstLeader=etcd/1');
-  assert.equal(chosen.code, 99);
-  assert.deepEqual(conditionsIn(chosen), []);
+  const chosen = await wavetank(...slow, '-s', 'etcd.firstLeader=etcd/0');
+  assert.equal(chosen.code, 0);
+  assert.equal(assessmentIn(chosen), undefined);
 });
 
 test('the first leader must be a voter', async () => {

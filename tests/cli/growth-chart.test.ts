@@ -18,6 +18,7 @@ metadata: { name: own }
 horizon: 6s
 warmup: 1s
 kubernetes:
+  production: false
   controlPlane: { cores: 2, memory: 4Gi }
   nodeGroups: [{ name: worker, count: 5 }]
 thresholds: [{ metric: wavetank_readyz_polls_total, expect: availability > 99% }]

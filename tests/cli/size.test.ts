@@ -59,6 +59,7 @@ metadata: { name: cluster }
 horizon: 6s
 warmup: 1s
 kubernetes:
+  production: false
   nodeGroups: [{ name: worker, count: 5 }]
 thresholds: [{ metric: wavetank_readyz_polls_total, expect: availability > 99% }]
 `,

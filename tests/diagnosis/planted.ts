@@ -59,7 +59,11 @@ export const PLANTED: readonly Planted[] = [
     kind: 'fsync',
     title: 'the disks of two members',
     cluster: etcd,
-    set: () => ['etcd.members=3', ...[1, 2].map((i) => `etcd.overrides.etcd/${i}.disk.fsync=40ms`)],
+    set: () => [
+      'etcd.members=3',
+      'etcd.firstLeader=etcd/0',
+      ...[1, 2].map((i) => `etcd.overrides.etcd/${i}.disk.fsync=40ms`),
+    ],
   },
   {
     kind: 'fsync',

@@ -42,6 +42,11 @@ function movesInEveryPair(name: string, pairs: readonly RunPair[], isRise: boole
   );
 }
 
+/** More of it is better, and it follows the load that the user sets. */
+export function isThroughput({ name, unit }: Pick<ShownFigure, 'name' | 'unit'>): boolean {
+  return unit === '1/s' || name === 'pods_started';
+}
+
 export function askedChanges(
   subjects: readonly FigureSubject[],
   pairs: readonly RunPair[],
@@ -63,7 +68,7 @@ export function askedChanges(
     // The checks of health judge failed calls, with a tolerance for a few.
     if (found === undefined || name === 'calls_failing') return [];
     const { name: _n, label: _l, subject: _s, unit: _u, asked: _a, ...before } = found;
-    const isRate = unit === '1/s';
+    const isRate = isThroughput({ name, unit });
     const followsLoad = isRate && hasOtherLoad(pairs[0]);
     // The smaller of the two values is only a lower bound, so their order is unknown.
     const isOpen =

@@ -3,6 +3,7 @@
 import { questionOf } from '../../analyze/cluster/question.ts';
 import { figureSubjects } from '../../analyze/cluster/subjects.ts';
 import { type ShownFigure, shownFigures } from '../../analyze/figures/subject-figures.ts';
+import { isThroughput } from '../../analyze/verdicts/asked-changes.ts';
 import { SAME, type Trend, trendOfEstimates } from '../../analyze/verdicts/trend.ts';
 import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
 import { failingBeyondOutage, figureOf } from '../diagnosis/asked-figures.ts';
@@ -33,8 +34,8 @@ const ETCD_USE = ['etcd_cores', 'etcd_memory'];
 const NOTICED = 0.1;
 
 function trendOf(now: ShownFigure, before: ShownFigure, isWell: boolean): Trend['trend'] {
-  // These follow the load that the user sets. The checks judge whether work is lost.
-  if (now.unit === '1/s' || now.name === 'pods_started') return SAME.trend;
+  // The checks judge whether work is lost.
+  if (isThroughput(now)) return SAME.trend;
   const { trend, isCertain } = trendOfEstimates(before, now, NOTICED, true);
   // A cluster that loses work can be faster and leaner for it.
   return isCertain && (isWell || trend === 'worse') ? trend : SAME.trend;

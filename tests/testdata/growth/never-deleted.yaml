@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: argo }
 kubernetes:
+  production: false
   provider: eks
   nodeGroups: [{ name: worker, count: 20 }]
   load:

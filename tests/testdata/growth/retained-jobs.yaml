@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: ci }
 kubernetes:
+  production: false
   controlPlane: { replicas: 3, cores: 4, memory: 16Gi }
   nodeGroups: [{ name: worker, count: 150, cpu: 32, memory: 128Gi }]
   load:
