@@ -33,6 +33,8 @@ export const KUBERNETES_SLOS: RunVariant = {
 /** The SLOs are defined for a steady state. The user's thresholds judge a burst or a fault. */
 export function mayMissSlos({ scenario, runs, point }: Assessed): boolean {
   const isOpen = scenario.kubernetes !== null && lacksLimits(scenario) && !scenario.expectsFailure;
-  if (!isOpen || !isStationary(scenario) || verdictOf(point) === 'fail') return false;
+  // A run has a recovery after any trigger, such as agents that restart together.
+  const isSteady = isStationary(scenario) && point.diagnosis.recovery === undefined;
+  if (!isOpen || !isSteady || verdictOf(point) === 'fail') return false;
   return pointOf(withSlos(scenario), runs).thresholds.some(isAtRisk);
 }
