@@ -119,11 +119,11 @@ async function checkTexts(elapsed: string): Promise<void> {
 
 async function checkServer(server: string): Promise<void> {
   const source = ['--last', '6s', '--step', '1s', '--from-prometheus', server];
-  const made = await call(['calibrate', '--out', 'server.yaml', ...source]);
+  const made = await call(['import', '--out', 'server.yaml', ...source]);
   assert.equal(made.code, 0, made.err);
   const valid = await call(['validate', 'server.yaml']);
   assert.equal(valid.code, 0, valid.err);
-  const none = await call(['calibrate', '--label', 'job=none', ...source]);
+  const none = await call(['import', '--label', 'job=none', ...source]);
   assert.equal(none.code, 104, none.err);
   const nobody = await call(['import', '--from-prometheus', 'http://127.0.0.1:9']);
   assert.equal(nobody.code, 2);

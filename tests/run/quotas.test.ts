@@ -35,6 +35,7 @@ test('the summary names the quota that rejected pods, and does not blame a QPS l
   const options = { version: '0.1.0', modelRevision: 1 };
   const summary = summarize([simulate(scenario).result], [{ scenario }], options);
   assertShape(summary.points[0].pods?.quotas, [{ quota: 'default/few', refused: above(0) }]);
+  assertShape(summary.points[0].scaleUp, { state: 'stuck', running: 10 });
   const text = renderText(summary);
   record(...text.match(/.*default\/few.*/g)!);
   assert.doesNotMatch(text, /roomy|kube-api-qps/);

@@ -4,6 +4,7 @@ import { type PodStage, podStages } from '../../../spec/objects/index.ts';
 import type { LoadScenario, Scenario } from '../../../spec/scenario/index.ts';
 import type { PodReport, RunResult } from '../../run/result.ts';
 import { burstsOf } from '../cluster/subjects.ts';
+import { hasForbiddenPods } from '../runs/pods.ts';
 import { BACKLOG_PODS_MIN, type SchedulerLimit, schedulerLimit } from './binding-rate.ts';
 
 /** `controller-qps`: the rate limit of the controller that creates the pods. */
@@ -130,7 +131,8 @@ export function scaleUpOf(run: RunResult, scenario: Scenario): ScaleUp | null {
     (stage) => timesOf(pods, stage).at(-1) ?? startNs,
   );
   const unschedulable = open.filter(({ last }) => last?.nodeName === '').length;
-  const isStuck = unschedulable === missing || simulatedNs - Math.max(...progressNs) > STUCK_NS;
+  const couldStart = hasForbiddenPods(run) ? open.length : missing;
+  const isStuck = unschedulable === couldStart || simulatedNs - Math.max(...progressNs) > STUCK_NS;
   const endNs = missing === 0 ? runningNs[runningNs.length - 1] : simulatedNs;
   const isMinority =
     scenario.faults.length > 0 && timeline.counts.created > 2 * (running + missing);

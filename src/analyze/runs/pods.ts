@@ -86,6 +86,14 @@ function rejectedIn({ metrics }: RunResult): number {
   return count;
 }
 
+/** True if a quota or a policy refused a pod. Unlike after an overload, a retry gets the same. */
+export function hasForbiddenPods({ metrics }: RunResult): boolean {
+  const window = selectSegments(metrics.segments);
+  return metrics.counters.some(
+    (one) => isRefusedPod(one) && one.labels.code === '403' && counterSum(one, window) > 0,
+  );
+}
+
 function quotasOf(runs: readonly RunResult[]): PodSummary['quotas'] {
   const counts = new Map<string, number>();
   for (const { metrics } of runs) {
