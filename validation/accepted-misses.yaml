@@ -49,8 +49,8 @@ api-server/saturation:
       "fast host, 1 processors, 0 listers: create": 2.1
 api-server/uncached-watches:
   - reason: >-
-      Measured on a busy machine. A real etcd also reads and sends the previous value for each
-      watcher, which the model leaves out.
+      A real etcd also reads and sends the previous value for each watcher, which the model leaves
+      out. Its share of the miss is not measured.
     misses:
       "50 watches, 1000 B: API server": 2.2
       "50 watches, 1000 B: etcd": 5.3
