@@ -140,7 +140,7 @@ export class Applier {
   #nextRow(): number {
     const index = this.appliedIndex + 1;
     if (index > this.handedIndex || index < this.#raft.log.firstIndex) return -1;
-    const proposal = this.#raft.log.proposal(index);
+    const proposal = this.#proposalAt(index);
     return proposal <= 0 ? -1 : this.#shared.proposals.row(proposal);
   }
 
@@ -209,7 +209,7 @@ export class Applier {
     this.#backend.waits.waitForCpu();
     this.#startNs = now;
     const { log } = this.#raft;
-    const first = log.proposal(index);
+    const first = this.#proposalAt(index);
     this.#runFrom = index;
     while (this.#run.length > 0) this.#run.pop();
     this.#run.push(first);
@@ -218,13 +218,17 @@ export class Applier {
       const turnEnd = this.#links.turnEndIndex?.() ?? Infinity;
       const last = Math.min(this.handedIndex, log.lastIndex, index + RUN_MAX - 1, turnEnd);
       for (let next = index + 1; next <= last; next++) {
-        const proposal = log.proposal(next);
+        const proposal = this.#proposalAt(next);
         if (!this.#isQuiet(proposal)) break;
         this.#run.push(proposal);
         work += this.#workNs(next, proposal);
       }
     } else this.#stampApplying(first, now);
     this.#process.execute(work, this.#doneType, 0, 0);
+  }
+
+  #proposalAt(index: number): number {
+    return this.#shared.proposals.ifKept(this.#raft.log.proposal(index));
   }
 
   /** Whether an entry can be batched: a put from another member that has no watchers here. */
@@ -286,7 +290,7 @@ export class Applier {
     const { proposals, requests } = this.#shared;
     const { log } = this.#raft;
     for (let index = Math.max(from, log.firstIndex); index <= to; index++) {
-      const proposal = log.proposal(index);
+      const proposal = this.#proposalAt(index);
       if (proposal <= 0) continue;
       const row = proposals.row(proposal);
       if (proposals.origin[row] !== this.#id) continue;
@@ -314,7 +318,8 @@ export class Applier {
     for (let i = 0; i < run.length; i++) {
       const index = this.#runFrom + i;
       if (run[i] < 0) this.#links.onConfChange(run[i]);
-      else if (index > this.#skipTo) this.#apply(index, run[i]);
+      else if (index > this.#skipTo && this.#shared.proposals.ifKept(run[i]) > 0)
+        this.#apply(index, run[i]);
     }
     // A leader has applied its own removal.
     if (this.#process.state === 'down') return;

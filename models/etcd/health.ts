@@ -72,7 +72,7 @@ export class EtcdHealth {
       index <= log.lastIndex;
       index++
     ) {
-      const id = log.proposal(index);
+      const id = proposals.ifKept(log.proposal(index));
       if (id <= 0) continue;
       this.#addStall(proposals.proposedNs[proposals.row(id)], nowNs);
       return;

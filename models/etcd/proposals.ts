@@ -1,7 +1,7 @@
 /**
  * Stores the contents of replicated log entries. A proposal is a row in a ring buffer, identified
  * by an increasing number; each member's log holds these numbers. The ring is longer than the
- * longest log that a member keeps, so a row is never read after it is overwritten.
+ * longest log that a member keeps. Only the log of a member that was away for long is older.
  */
 
 import { assert, grown } from '../../engine/core/index.ts';
@@ -107,10 +107,18 @@ export class ProposalTable {
     return row;
   }
 
+  /**
+   * Returns `id`, or 0 if the proposal has left the ring. A member with such an entry skips it: its
+   * database has it already, or the member is so far behind that a snapshot replaces its state.
+   */
+  ifKept(id: number): number {
+    return id > 0 && this.#id[id & this.#mask] !== id ? 0 : id;
+  }
+
   /** Returns the number of real raft entries that a simulated entry represents. */
   entriesOf(id: number): number {
     // Not a proposal: a new leader's first entry, or a change of members.
-    if (id <= 0) return 1;
+    if (this.ifKept(id) <= 0) return 1;
     const row = this.row(id);
     return this.expected[row] === NO_COMPARE ? 1 : this.count[row];
   }

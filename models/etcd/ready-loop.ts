@@ -468,7 +468,7 @@ export class ReadyLoop {
     // A new leader may have replaced the tail meanwhile.
     const last = Math.min(to, log.lastIndex);
     for (let index = first; index <= last; index++) {
-      const id = log.proposal(index);
+      const id = proposals.ifKept(log.proposal(index));
       if (id <= 0) continue;
       stampOne(proposals, requests, id, column, sim.nowNs);
     }

@@ -63,6 +63,21 @@ test('in 3.5, a follower catches up from the log unless a snapshot truncated it'
   assert.equal(snapshotsAfter(16_000, early), 1);
 });
 
+// The others write more entries than the ring of proposals holds.
+test('a follower catches up after 140,000 entries, whatever its log held', () => {
+  const bed = open({ version: '3.6', workload: [puts(140_000, 5000)], horizon: 60_000 });
+  bed.to(1250);
+  bed.etcd.kill(2, false);
+  bed.to(30_000);
+  const { proposals } = bed.etcd.shared;
+  const { log } = bed.member(2).raft;
+  assert.equal(proposals.ifKept(log.proposal(log.lastIndex)), 0);
+  bed.etcd.boot(2);
+  bed.to(40_000);
+  assertConverged(bed);
+  assert.equal(bed.end().tally('etcd_network_snapshot_send_total_duration_seconds').total, 1);
+});
+
 /** Restarts a follower that missed 6000 entries and needs a 200 MB snapshot. */
 function farBehind(bandwidthBytesPerSecond = 25e6, disk: { fsync?: number } = {}): Bed {
   const bed = open({
