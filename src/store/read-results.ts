@@ -69,10 +69,14 @@ function readManifest(folder: string): Manifest {
   );
 }
 
-function scenariosOf(manifest: Manifest, folder: string): Scenario[] {
+function scenariosOf(
+  manifest: Manifest,
+  folder: string,
+  defaults: 'as-run' | 'current',
+): Scenario[] {
   return manifest.scenario.split(/^---\n/m).map((text) => {
     const file = join(folder, 'manifest.json');
-    const { scenario, problems } = parsePrinted(text, file, manifest.profiles);
+    const { scenario, problems } = parsePrinted(text, file, manifest.profiles, defaults);
     if (scenario !== null) return { ...scenario, name: manifest.name };
     throw new UserError({
       code: 'WT8034',
@@ -114,7 +118,7 @@ export function readResults(folder: string, io: Messages): ResultSet {
   refuseIfLocked(folder);
   noteLongRead(join(folder, 'manifest.json'), io);
   const manifest = readManifest(folder);
-  const scenarios = scenariosOf(manifest, folder);
+  const scenarios = scenariosOf(manifest, folder, 'as-run');
   const ofRuns = new Map(manifest.runs.map(({ key, point }) => [key, scenarios[point]]));
   const store = new DirectoryStore(folder, manifest, ofRuns);
   const runs = new Map<number, RunResult[]>();
@@ -142,6 +146,7 @@ export function readResults(folder: string, io: Messages): ResultSet {
     command,
     profiles: profilesOf(manifest.profiles),
     remarks: answer.remarks,
+    withCurrentDefaults: () => scenariosOf(manifest, folder, 'current'),
     points: manifest.points.map(({ point, axes }) => {
       const own = runs.get(point) ?? [];
       const diagnosis = answer.tried.find((one) => one.point === point)?.diagnosis;

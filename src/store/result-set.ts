@@ -30,6 +30,8 @@ export interface ResultSet {
   /** The disk profiles that the scenarios can reference. */
   readonly profiles?: readonly DiskProfile[];
   readonly remarks?: RunRemarks;
+  /** Of stored results: each point's scenario, with this version's defaults for what it omits. */
+  readonly withCurrentDefaults?: () => Scenario[];
 }
 
 /** Uses the diagnosis of the reruns, if the summary has exactly the runs that it explains. */

@@ -32,7 +32,12 @@ export function storedReader(
  * Parses what `printConfig` wrote. The name is replaced, because a point's name includes its axis
  * values and is not valid in a file. The name does not affect a run.
  */
-export function parsePrinted(text: string, file: string, files: StoredFiles): ParseResult {
+export function parsePrinted(
+  text: string,
+  file: string,
+  files: StoredFiles,
+  defaults: 'as-run' | 'current' = 'as-run',
+): ParseResult {
   return parseScenario(text, {
     file,
     reader: storedReader(files),
@@ -41,6 +46,7 @@ export function parsePrinted(text: string, file: string, files: StoredFiles): Pa
     overrides: ['metadata.name=point'],
     printed: true,
     ...MANIFEST_SCENARIO,
+    ...(defaults === 'current' && { hasFormerDefaults: false }),
   });
 }
 

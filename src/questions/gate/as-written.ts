@@ -58,14 +58,20 @@ async function comparable(
     );
     return 'the baseline is not comparable';
   }
-  const scenarios = baseline.points.map((point) => point.scenario);
+  // A default that changed since would count as the user's change.
+  const scenarios = baseline.withCurrentDefaults?.() ?? baseline.points.map((one) => one.scenario);
   if (scenarios.some((one) => benchmarkOf(one)?.lacksValues))
     return "the baseline's results do not store a value that its benchmark needs";
   const antithetic = baseline.points.some(({ runs }) =>
     runs.some(({ seed }) => isAntitheticSeed(seed)),
   );
   const runs = await simulation.simulate(scenarios, `${baseline.name} again`, antithetic);
-  return { ...baseline, points: baseline.points.map((point, i) => ({ ...point, runs: runs[i] })) };
+  const points = baseline.points.map((one, i) => ({
+    ...one,
+    scenario: scenarios[i],
+    runs: runs[i],
+  }));
+  return { ...baseline, points };
 }
 
 export async function judgeAsWritten(
