@@ -25,6 +25,7 @@ import type { Finding } from './notes/note.ts';
 import { pointFindings, type Summary, summaryNotes } from './notes/notes.ts';
 import { partTimeRates } from './runs/active-rate.ts';
 import { benchmarkThroughput } from './runs/benchmark-throughput.ts';
+import { benchmarkTime } from './runs/benchmark-time.ts';
 import { rankBottlenecks } from './runs/bottlenecks.ts';
 import { componentCauses } from './runs/component-causes.ts';
 import { findOverload } from './runs/overload.ts';
@@ -35,6 +36,7 @@ import { backWithin } from './runs/recovery-time.ts';
 import { latencyByStage } from './runs/stages.ts';
 import { workOf } from './runs/work.ts';
 import { independentOf } from './statistics/antithetic-pairs.ts';
+import { mean } from './statistics/simple-statistics.ts';
 import { doubtsOf } from './verdicts/doubts.ts';
 import { allowsHarm, harmsOf } from './verdicts/harms.ts';
 import { isExpectedFailure, type JudgedResults, verdictOf } from './verdicts/objections.ts';
@@ -206,6 +208,7 @@ function summarizePoint(
   const qps = point.scenario.kubernetes?.scheduler.qps;
   const limit = schedulerLimit(runs[0], qps);
   const sites = sitesOf(point.scenario);
+  const times = runs.flatMap((run) => benchmarkTime(run) ?? []);
   const throughput = benchmarkThroughput(runs);
   const { onSlowerCpus: _, ...assessment } = point.assessment ?? {};
   return {
@@ -237,6 +240,7 @@ function summarizePoint(
     ...(work.length === 0 ? {} : { work }),
     ...(store && { store }),
     ...(runs[0].benchmark && { benchmarkSteps: runs[0].benchmark.durations }),
+    ...(times.length > 0 && { benchmarkSeconds: mean(times) }),
     ...(throughput && { benchmarkThroughput: throughput }),
     ...(figures.length > 0 && { figures }),
     ...(limit && { schedulerLimit: limit }),

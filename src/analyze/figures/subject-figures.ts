@@ -9,6 +9,7 @@ import type { FigureKey } from '../../scenario/fields/figure-names.ts';
 import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';
 import type { AskedQuestion } from '../cluster/question.ts';
 import { type FigureSubject, hasDistantClients, rolloutsOf } from '../cluster/subjects.ts';
+import { benchmarkTime } from '../runs/benchmark-time.ts';
 import { figureValues } from '../runs/figure-values.ts';
 import { match } from '../runs/matched-series.ts';
 import { REQUEST_METRIC } from '../runs/outcome.ts';
@@ -122,13 +123,6 @@ function rolloutTime(run: RunResult, scenario?: Scenario): RunFigure | null {
     return { value: seconds ?? untilEnd, isAtLeast: seconds === null };
   });
   return readings.sort((a, b) => b.value - a.value)[0] ?? null;
-}
-
-/** Null unless a benchmark has finished. Its first step is the whole. */
-function benchmarkTime(run: RunResult): number | null {
-  const [whole] = run.benchmark?.durations ?? [];
-  if (whole === undefined) return null;
-  return figureValues(`${STEP_METRIC}{load=${JSON.stringify(whole)}}`, 'mean', [run]).values[0];
 }
 
 function rejectedShare(run: RunResult): number | null {

@@ -53,6 +53,8 @@ export interface PointResults extends JudgedResults {
   readonly store?: StoreForecast;
   /** The `load` labels of the durations of a benchmark and of its steps, in order. */
   readonly benchmarkSteps?: readonly string[];
+  /** The mean over the runs in which the benchmark finished. */
+  readonly benchmarkSeconds?: number;
   readonly benchmarkThroughput?: BenchmarkThroughput;
   /** The figures that answer the question. What users feel comes first. */
   readonly figures?: readonly ShownFigure[];

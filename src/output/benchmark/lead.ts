@@ -1,5 +1,5 @@
 /** The figures with which the answer about a benchmark starts. */
-import { BENCHMARK_METRICS, STEP_METRIC } from '../../../engine/metrics/index.ts';
+import { BENCHMARK_METRICS } from '../../../engine/metrics/index.ts';
 import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { benchmarkFigureName } from '../../scenario/derived/benchmark.ts';
 import { metricsNamed } from '../figures.ts';
@@ -19,10 +19,8 @@ function unlimitedLatency(point: PointSummary): string {
 
 /** Clauses without a capital or a full stop; none unless a benchmark has finished. */
 export function benchmarkClauses(point: PointSummary): string[] {
-  const [whole] = point.benchmarkSteps ?? [];
-  const duration = metricsNamed(point, STEP_METRIC).find(({ labels }) => labels.load === whole);
-  const seconds = duration?.estimates.mean?.mean;
-  if (whole === undefined || !seconds) return [];
+  const seconds = point.benchmarkSeconds;
+  if (!seconds) return [];
   const { median, peak } = point.benchmarkThroughput ?? {};
   const rate = peak
     ? `, and schedules up to ${peak.toFixed(1)} pods/s (median ${median?.toFixed(1)})`
