@@ -81,6 +81,11 @@ test("a Deployment's pods run at the controller manager's rate limit", async () 
   assert.equal(figureOf(cut, 'all_pods_running')?.isAtLeast, true);
 });
 
+test('pods that start together do not show a rate above their number over their time', async () => {
+  const found = (await pointOf(`horizon: 8s\n${scaleUp('kind: Pod, copies: 60')}`)).scaleUp!;
+  assert.deepEqual([found.state, found.perSecond], ['done', 60 / found.seconds]);
+});
+
 test('a DaemonSet wants a pod on each node, and pods without room are stuck', async () => {
   const daemons = (await pointOf(`horizon: 6s\n${scaleUp('kind: DaemonSet')}`)).scaleUp;
   assert.deepEqual([daemons?.state, daemons?.wanted], ['done', 3]);

@@ -19,7 +19,7 @@ export interface ScaleUp {
   readonly unschedulable: number;
   /** From the first request until the last pod ran, or else until the run ended. */
   readonly seconds: number;
-  /** The rate at which the later half of the pods began to run; null with too few pods. */
+  /** The pods that began to run per second, without an initial burst; null with too few pods. */
   readonly perSecond: number | null;
   readonly limit: ScaleUpLimit | null;
   /** The loads of these pods. Set only if the run has a fault and creates more other pods. */
@@ -134,6 +134,8 @@ export function scaleUpOf(run: RunResult, scenario: Scenario): ScaleUp | null {
   const couldStart = hasForbiddenPods(run) ? open.length : missing;
   const isStuck = unschedulable === couldStart || simulatedNs - Math.max(...progressNs) > STUCK_NS;
   const endNs = missing === 0 ? runningNs[runningNs.length - 1] : simulatedNs;
+  const seconds = (endNs - startNs) / NS_PER_S;
+  const lateRate = rateOf(runningNs);
   const isMinority =
     scenario.faults.length > 0 && timeline.counts.created > 2 * (running + missing);
   return {
@@ -141,8 +143,9 @@ export function scaleUpOf(run: RunResult, scenario: Scenario): ScaleUp | null {
     wanted: running + missing,
     running,
     unschedulable,
-    seconds: (endNs - startNs) / NS_PER_S,
-    perSecond: rateOf(runningNs),
+    seconds,
+    // Pods that were held up start together, faster than the cluster can sustain.
+    perSecond: lateRate === null ? null : Math.min(lateRate, running / seconds),
     limit: limitOf(pods, startNs, run, scenario),
     ...(isMinority && { loads: loads.map(({ name }) => name) }),
   };
