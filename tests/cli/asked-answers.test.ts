@@ -94,9 +94,11 @@ test('eight times the cores bind pods under 1.5 times as fast', async () => {
   const rateOn = async (cores: number) => {
     const command = `run FILE -s burst=600 -s schedulerQps=5000 -s cores=${cores} --no-try -o json`;
     const [point] = JSON.parse((await ask(CLUSTER.replace('3 }', '5000 }'), command)).out).points;
+    assert.equal(point.schedulerLimit, 'cycles');
     return figureOf(point, 'pods_bound')!.value;
   };
-  const [few, many] = [await rateOn(8), await rateOn(64)];
+  // On 8 cores, the API server is the limit, and not the scheduler.
+  const [few, many] = [await rateOn(16), await rateOn(128)];
   assert.ok(many > few && many < 1.5 * few, `${few} and ${many}`);
 });
 
