@@ -5,7 +5,7 @@ import { contentKey, type Run } from '../src/run/create-run.ts';
 import { planRuns, type RunPlan } from '../src/run/plan.ts';
 import type { RunResult } from '../src/run/result.ts';
 import { resultsByPoint } from '../src/run/run-to-end.ts';
-import { startRun } from '../src/run/start-run.ts';
+import { runStarter } from '../src/run/start-run.ts';
 import { advanceSlice } from './slices.ts';
 
 export interface StudyWatcher {
@@ -19,6 +19,7 @@ export class Cancelled extends Error {}
 export class KeptRuns {
   readonly #kept = new Map<string, RunResult>();
   readonly #most: number;
+  readonly #start = runStarter();
 
   constructor(most: number) {
     this.#most = most;
@@ -40,21 +41,21 @@ export class KeptRuns {
 
   async #resultOf(plan: RunPlan, label: string, watcher: StudyWatcher): Promise<RunResult> {
     const key = contentKey(plan.scenario, plan.seed);
-    const result = this.#kept.get(key) ?? (await simulated(plan, label, watcher));
+    const result = this.#kept.get(key) ?? (await this.#simulated(plan, label, watcher));
     // The run that was used last is dropped last.
     this.#kept.delete(key);
     this.#kept.set(key, result);
     for (const old of [...this.#kept.keys()].slice(0, -this.#most)) this.#kept.delete(old);
     return result;
   }
-}
 
-async function simulated(plan: RunPlan, label: string, watcher: StudyWatcher): Promise<RunResult> {
-  if (watcher.isCancelled()) throw new Cancelled();
-  const run = startRun(plan);
-  do {
+  async #simulated(plan: RunPlan, label: string, watcher: StudyWatcher): Promise<RunResult> {
     if (watcher.isCancelled()) throw new Cancelled();
-    watcher.onProgress(run, plan, label);
-  } while (!(await advanceSlice(run)));
-  return run.finish();
+    const run = this.#start(plan);
+    do {
+      if (watcher.isCancelled()) throw new Cancelled();
+      watcher.onProgress(run, plan, label);
+    } while (!(await advanceSlice(run)));
+    return run.finish();
+  }
 }

@@ -22,9 +22,10 @@ export function quantile(spec: DistributionSpec, p: number): number {
   return checkedProperties(spec).quantile(p);
 }
 
-/** The probability of a value of at most `x`. */
-export function cdf(spec: DistributionSpec, x: number): number {
-  return checkedProperties(spec).cdf(x);
+/** Returns the function that gives the probability of a value of at most `x`. */
+export function cdfOf(spec: DistributionSpec): (x: number) => number {
+  const properties = checkedProperties(spec);
+  return (x) => properties.cdf(x);
 }
 
 /** Whether two draws can differ; a scenario in which nothing is random needs one replication. */

@@ -64,8 +64,13 @@ export class SpanHistory {
     const spans = this.#spans;
     if (instantNs >= spans[this.#last + UNTIL]) return NO_SPAN;
     const atNs = instantNs < this.#thinnedUntilNs ? nextOnGrid(instantNs) : instantNs;
-    let low = 0;
     let high = this.#last / FIELDS;
+    let low = high;
+    // Most instants are recent, so the search doubles its steps back from the newest span.
+    for (let step = 1; low > 0 && spans[low * FIELDS + FROM] > atNs; step *= 2) {
+      high = low - 1;
+      low = Math.max(0, low - step);
+    }
     while (low < high) {
       const middle = (low + high + 1) >> 1;
       if (spans[middle * FIELDS + FROM] <= atNs) low = middle;

@@ -1,6 +1,6 @@
 /** The tail of a disk: how many of its fsyncs per day last longer than a given time. */
 import { log, NS_PER_S, pow } from '../../engine/core/index.ts';
-import { cdf, type DistributionSpec, mean, splitStalls } from '../../engine/dist/index.ts';
+import { cdfOf, type DistributionSpec, mean, splitStalls } from '../../engine/dist/index.ts';
 import type { MeasuredTail } from '../../spec/scenario/index.ts';
 
 export const DAY_SECONDS = 86_400;
@@ -40,16 +40,22 @@ export function tailOfMeasurement(measured: MeasuredTail): Tail {
   return (seconds) => countOver(measured.over, seconds * NS_PER_S) / measuredDays(measured);
 }
 
+function shareOver(spec: DistributionSpec): (seconds: number) => number {
+  const cdf = cdfOf(spec);
+  return (seconds) => 1 - cdf(seconds * NS_PER_S);
+}
+
 /** The tail that a long run would have, at this rate of fsyncs. */
 export function tailOfDistribution(fsync: DistributionSpec, fsyncsPerSecond: number): Tail {
   const { body, stall } = splitStalls(fsync);
-  const share = (of: DistributionSpec, seconds: number): number => 1 - cdf(of, seconds * NS_PER_S);
-  const ofBody: Tail = (seconds) => DAY_SECONDS * fsyncsPerSecond * share(body, seconds);
+  const bodyShare = shareOver(body);
+  const ofBody: Tail = (seconds) => DAY_SECONDS * fsyncsPerSecond * bodyShare(seconds);
   if (stall === undefined) return ofBody;
   const { startProbability = 0, length, correlation = 0 } = stall;
   const starts = stall.startPerSecond ?? startProbability * fsyncsPerSecond;
   const perDay = DAY_SECONDS / ((1 - correlation) / starts + mean(length) / NS_PER_S);
   // A stall that begins between two fsyncs holds the next one only for the rest of its time.
   const idleSeconds = stall.startPerSecond === undefined ? 0 : 1 / fsyncsPerSecond;
-  return (seconds) => ofBody(seconds) + perDay * share(length, seconds + idleSeconds);
+  const stallShare = shareOver(length);
+  return (seconds) => ofBody(seconds) + perDay * stallShare(seconds + idleSeconds);
 }
