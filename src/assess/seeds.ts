@@ -29,6 +29,9 @@ const STALL_CHANCE = 0.005;
 /** The interval of a headline's figure ends within this factor of its value. */
 const PRECISION = 1.25;
 
+/** Neither a seed nor the model's constants reverse a change by this factor. */
+export const LARGE_CHANGE = 2;
+
 /** 1, 3, 5, 10, 20 and so on, between these ends. */
 export function seedSteps(first: number, most: number): number[] {
   const next = [3, 5].find((seeds) => seeds > first) ?? 2 * first;

@@ -174,5 +174,10 @@ export async function adviseScenario(
 ): Promise<Advice> {
   const { study = localStudy(), uncertainty = STUDY_DEFAULTS.uncertainty } = options;
   const seeded = { ...options, seeds: options.seeds ?? STUDY_DEFAULTS.adviceSeeds };
-  return askAdvice(caseOf(text, seeded), { uncertainty }, study);
+  const samplesAlways = options.uncertainty !== undefined;
+  return askAdvice(
+    caseOf(text, seeded),
+    { seeds: options.seeds, uncertainty, samplesAlways },
+    study,
+  );
 }

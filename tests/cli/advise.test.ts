@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { bestOf } from '../../src/analyze/advice/effects.ts';
 import type { Advice } from '../../src/questions/cases/advise/result.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
@@ -46,6 +47,20 @@ test('advise recommends a faster disk, and notes the risk of fewer etcd members'
   assert.ok(details.out.includes(effects.find(({ change }) => change.lessSafe)!.change.but));
   // The printed `compare` command applies this change.
   assert.match(advice.repeats[faster.change.name], /@etcd\.disk\.fsync\.profile=gp3/);
+});
+
+test('by default, advise adds seeds while another change could be the best', async () => {
+  const noisy = 'etcd.disk.fsync={ lognormal: { p50: 1ms, p99: 200ms } }';
+  const { seeds } = JSON.parse((await advise(file, '-s', noisy, '-o', 'json')).out) as Advice;
+  assert.equal(seeds, 5);
+});
+
+test('by default, advise samples the constants only for a best change that gains little', async () => {
+  const printed = await advise(file, '-s', 'disk=1ms', '-s', 'rtt=4ms', '-o', 'json');
+  const { samples, goals } = JSON.parse(printed.out) as Advice;
+  const sampled = goals[0].effects.filter(({ underConstants }) => underConstants.length > 0);
+  assert.ok(goals[0].effects.filter(({ verdict }) => verdict === 'better').length > 1);
+  assert.deepEqual([samples, sampled], [8, [bestOf(goals[0].effects)]]);
 });
 
 test('advise prints Markdown and rejects an experiment file', async () => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { Waiting } from '../../src/cli/running/waiting.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
-import { pointOf, reviewOf, summaryOf } from './typed-answers.ts';
+import { adviceOf, pointOf, reviewOf, summaryOf } from './typed-answers.ts';
 
 const test = suite('cli: fewer runs');
 const folder = temporaryFolder();
@@ -29,6 +29,18 @@ test('an idle cluster that runs long for its samples gets one seed', async () =>
 test('a stall that can reach the election timeout in a short run gets all seeds', async () => {
   const { printed } = await counted('run', 'light', '--nodes', '3', '-s', 'electionTimeout=500ms');
   assert.equal(pointOf(printed).runs.length, 5);
+});
+
+test('advise stops at three seeds and samples no constants if one change is far ahead', async () => {
+  const { printed, runs } = await counted('advise', 'light', '--nodes', '3', '-s', 'disk=60ms');
+  const { seeds, samples, goals } = adviceOf(printed);
+  const [best] = goals[0].effects;
+  assert.match(best.change.set[0], /^etcd\.disk\.fsync\.profile=/);
+  assert.deepEqual([best.verdict, seeds, samples], ['better', 3, 0]);
+  // This load never reaches the scheduler's rate limit.
+  const idle = goals[0].effects.find(({ change }) => change.set[0].includes('kubeScheduler'))!;
+  assert.deepEqual([idle.verdict, idle.paired!.pairs], ['none', 1]);
+  assert.ok(runs < 3 * (1 + goals[0].effects.length), `${runs} runs`);
 });
 
 test('compare ends after one seed if the baseline passes and the change does harm', async () => {

@@ -150,14 +150,12 @@ async function gate(...argv: string[]) {
   return { code, out, failed, names };
 }
 
-function advice(before: string, after: string) {
+async function advice(before: string, after: string) {
   const change = { name: 'the change', set: [], but: '', lessSafe: false };
-  return adviseOn(
-    readScenario(before, {}),
-    [{ change, scenario: readScenario(after, {}) }],
-    0,
-    study,
-  );
+  const scenario = readScenario(before, {});
+  const candidates = [{ change, scenario: readScenario(after, {}) }];
+  const effort = { seeds: scenario.replications, uncertainty: 0 };
+  return (await adviseOn(scenario, candidates, effort, study)).goals;
 }
 
 async function everyPath(text: string) {

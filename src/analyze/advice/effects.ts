@@ -123,3 +123,29 @@ export function bestOf(effects: readonly Effect[]): Effect | null {
     helps.find(({ change, paired }) => !change.lessSafe && paired?.verdict !== 'undecided') ?? null
   );
 }
+
+/** The goal that the answer is about: the first with a change to recommend. */
+export function leadingGoal(goals: readonly GoalAdvice[]): GoalAdvice | undefined {
+  return goals.find(({ effects }) => bestOf(effects));
+}
+
+/** Whether more seeds could recommend another change for this goal, or show a harm of the best. */
+function isOpen({ goal, effects }: GoalAdvice): boolean {
+  const best = bestOf(effects);
+  if (best?.harms.some(({ isCertain }) => !isCertain)) return true;
+  const toBeat = gainOf(goal, best?.paired?.difference.mean ?? 0);
+  return effects.some((effect) => {
+    const { change, paired, verdict } = effect;
+    const mayHelp = verdict === 'better' || verdict === 'undecided';
+    if (effect === best || paired === null || change.lessSafe || !mayHelp) return false;
+    const { mean, low, high } = paired.difference;
+    const end = goal.smallerIsBetter ? low : high;
+    return gainOf(goal, mean) > 0 && (end === null || gainOf(goal, end) > toBeat);
+  });
+}
+
+/** An open goal before the leading one could take its place. */
+export function hasClearBest(goals: readonly GoalAdvice[]): boolean {
+  const leading = leadingGoal(goals);
+  return !goals.slice(0, leading && goals.indexOf(leading) + 1).some(isOpen);
+}

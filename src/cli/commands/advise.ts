@@ -29,10 +29,12 @@ import type { CommandOutcome } from '../terminal/reply.ts';
 
 export interface AdviseCommandOptions extends TakesBenchmarks {
   readonly set: readonly string[];
-  readonly seeds: number;
+  readonly seeds?: number;
   readonly seed?: string;
   /** Number of samples of the model constants; 0 turns sampling off. */
   readonly uncertainty: number;
+  /** The user gave `--uncertainty`. */
+  readonly samplesAlways: boolean;
   readonly out: string;
   readonly jobs?: number;
   readonly executor?: string;
@@ -42,14 +44,12 @@ export interface AdviseCommandOptions extends TakesBenchmarks {
 function comparing(
   typed: CommandLine,
   set: readonly string[],
+  seeds: number,
   options: AdviseCommandOptions,
 ): string {
   const before = [...typed.operands, ...options.set].join('@');
   const after = [before, ...set].join('@');
-  return typed
-    .sameCluster('compare', [])
-    .as('compare', [before, after])
-    .with({ seeds: options.seeds }).text;
+  return typed.sameCluster('compare', []).as('compare', [before, after]).with({ seeds }).text;
 }
 
 function adviseCommand(
@@ -58,15 +58,18 @@ function adviseCommand(
   io: CommandIo,
 ): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
-    const { set, seed, seeds: replications, benchmarks } = options;
+    const { set, seed, seeds, uncertainty, samplesAlways, benchmarks } = options;
+    const replications = seeds ?? STUDY_DEFAULTS.adviceSeeds;
     const loaded = loadCluster(file, { set, seed, replications, benchmarks }, io);
     const asked = onlyCase('advise', file, loaded);
     const typed = io.typed();
     const firstRun = typed.sameCluster('run', set).with({ seeds: 1 }).text;
     const choices: AdviceOptions = {
-      uncertainty: options.uncertainty,
+      seeds,
+      uncertainty,
+      samplesAlways,
       command: typed.repeated(set).text,
-      comparing: (more) => comparing(typed, more, options),
+      comparing: (more, count) => comparing(typed, more, count, options),
       onRemedy(first) {
         const lead = remedyAnswer(first, firstRun);
         if (lead !== undefined) io.early(lead);
@@ -97,14 +100,14 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
     // At least two seeds are needed for a confidence interval.
     .option(
       '--seeds <n>',
-      'number of seeds per change',
+      'number of seeds per change (default: 3, or 5 if the best change is not clear)',
       integerBetween(2, SEEDS_MAX),
-      STUDY_DEFAULTS.adviceSeeds,
     )
     .option('--seed <text>', "override the scenario's random seed", seedText)
     .option(
       '--uncertainty <n>',
-      'samples of the model constants; 0 turns sampling off',
+      'samples of the model constants, for every change that helps; without this flag, only ' +
+        'the best change is sampled, if it gains less than a factor of 2',
       integerBetween(0, SAMPLES_MAX),
       STUDY_DEFAULTS.uncertainty,
     )
@@ -120,6 +123,7 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
       ]),
     )
     .action(async (file: string, options) => {
-      await finish(adviseCommand(file, options, io));
+      const samplesAlways = command.getOptionValueSource('uncertainty') === 'cli';
+      await finish(adviseCommand(file, { ...options, samplesAlways }, io));
     });
 }

@@ -1,6 +1,11 @@
 /** The answer of `wavetank advise`: the changes that were tried, ranked for each goal. */
 
-import { bestOf, type Effect, type GoalAdvice } from '../../../analyze/advice/effects.ts';
+import {
+  bestOf,
+  type Effect,
+  type GoalAdvice,
+  leadingGoal,
+} from '../../../analyze/advice/effects.ts';
 import { isResolved } from '../../../analyze/causes/remedy-order.ts';
 import type { Goal } from '../../../analyze/verdicts/goal-changes.ts';
 import type { Check } from '../../../analyze/verdicts/judge-sides.ts';
@@ -137,10 +142,12 @@ function bestTexts(of: GoalAdvice, advice: Advice): string[] {
 }
 
 function effectsTable({ goal, effects }: GoalAdvice, hasRanges: boolean): Table {
-  const before = effects.find(({ paired }) => paired)?.paired?.before.mean;
+  // A change that alters no event has only the first seed, so it shows the baseline's value.
+  const [fullest] = effects.flatMap(({ paired }) => paired ?? []).sort((a, b) => b.pairs - a.pairs);
+  const before = fullest?.before.mean;
   const rows = effects.map((effect) => [
     effect.change.name,
-    formatValue(effect.paired?.after.mean, goal.unit),
+    formatValue(effect.paired?.verdict === 'same' ? before : effect.paired?.after.mean, goal.unit),
     percentChange(effect.paired?.relativeChange),
     ...(hasRanges ? [span(seedRange(effect), 'dim'), span(constantsRange(effect), 'dim')] : []),
     ...(hasRanges ? [tradeOff(effect)] : []),
@@ -214,7 +221,7 @@ export function remedyAnswer(
 
 /** The answer if no rerun has looked for a remedy. */
 function rankingAnswer(moved: readonly GoalAdvice[], advice: Advice): Answer {
-  const of = moved.find(({ effects }) => bestOf(effects)) ?? moved[0];
+  const of = leadingGoal(moved) ?? moved[0];
   const best = of && bestOf(of.effects);
   const drawback = best?.change.but && `Its drawback: ${best.change.but}.`;
   return {
@@ -238,7 +245,7 @@ export function adviceAnswer(advice: Advice, firstRun: string, cluster = ''): An
     ...still.map((text) => `No change affects the ${text}.`),
     ...impossible.map(({ name, reason }) => `Not applicable: ${name} (${reason}).`),
   );
-  const first = moved.find(({ effects }) => bestOf(effects)) ?? moved[0];
+  const first = leadingGoal(moved) ?? moved[0];
   const effects = first?.effects.filter(tells).slice(0, ROWS_MAX);
   return {
     ...(remedyAnswer(advice, firstRun) ?? rankingAnswer(moved, advice)),

@@ -16,16 +16,14 @@ import { remedyName } from '../../../output/diagnosis/trial-text.ts';
 import { expectedWork } from '../../../run/expected-work.ts';
 import { withSeeds } from '../../../scenario/derived/seeds.ts';
 import type { ReadCase } from '../read.ts';
-import type { AdviceCandidate } from './ranking.ts';
-import { adviseOn } from './ranking.ts';
+import type { AdviceCandidate, AdviceEffort } from './ranking.ts';
+import { adviseOn, FIRST_SEEDS } from './ranking.ts';
 import type { Advice, FirstAdvice } from './result.ts';
 
-export interface AdviceOptions {
-  /** Number of samples of the model constants. */
-  readonly uncertainty: number;
+export interface AdviceOptions extends AdviceEffort {
   readonly command?: string;
   /** The command that compares the scenario with these settings. */
-  readonly comparing?: (set: readonly string[]) => string;
+  readonly comparing?: (set: readonly string[], seeds: number) => string;
   /** The ranking takes many more runs than the remedy. */
   readonly onRemedy?: (first: FirstAdvice) => void;
 }
@@ -58,20 +56,21 @@ function changesOf(scenario: Scenario, { trial }: Diagnosis): WhatIf[] {
 /** Every change is tried in the case that decides the first replication. */
 export async function askAdvice(
   given: ReadCase,
-  { uncertainty, command = '', comparing, onRemedy }: AdviceOptions,
+  { command = '', comparing, onRemedy, ...effort }: AdviceOptions,
   study: Study,
 ): Promise<Advice> {
-  const { name, replications } = given.scenario;
+  const { name } = given.scenario;
   const changes = standardWhatIfs(given.scenario, profilesByName).length;
-  // About half of the changes help, and only those run again with other constants.
-  const likelyRuns = (1 + changes) * (replications + uncertainty / 2);
+  // About half of the changes help. Without `samplesAlways`, half of the answers sample one pair.
+  const sampled = effort.samplesAlways ? (1 + changes) / 2 : 1;
+  const likelyRuns = (1 + changes) * (effort.seeds ?? FIRST_SEEDS) + sampled * effort.uncertainty;
   const expectRanking = (): void => study.expect?.(likelyRuns * expectedWork(given.scenario));
   expectRanking();
   const { asked } = await decidingCase({ ...given, scenario: withSeeds(given.scenario, 1) }, study);
   const first = await firstAdvice(asked, study);
   onRemedy?.(first);
   expectRanking();
-  const scenario = { ...asked.scenario, replications };
+  const { scenario } = asked;
   const possible: AdviceCandidate[] = [];
   const impossible: Advice['impossible'][number][] = [];
   for (const change of changesOf(scenario, first.diagnosis)) {
@@ -79,10 +78,9 @@ export async function askAdvice(
     if (changed !== null) possible.push({ change, scenario: changed });
     else impossible.push({ name: change.name, reason: given.problemsWith(change.set)[0].message });
   }
-  const goals = await adviseOn(scenario, possible, uncertainty, study);
+  const { goals, seeds, samples } = await adviseOn(scenario, possible, effort, study);
   const repeats = Object.fromEntries(
-    comparing ? possible.map(({ change }) => [change.name, comparing(change.set)]) : [],
+    comparing ? possible.map(({ change }) => [change.name, comparing(change.set, seeds)]) : [],
   );
-  const seeds = replications;
-  return { name, command, seeds, samples: uncertainty, ...first, goals, impossible, repeats };
+  return { name, command, seeds, samples, ...first, goals, impossible, repeats };
 }

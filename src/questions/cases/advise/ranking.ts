@@ -8,6 +8,7 @@ import {
   effectOn,
   type GoalAdvice,
   goalsOf,
+  hasClearBest,
   rankEffects,
   relativeChange,
 } from '../../../analyze/advice/effects.ts';
@@ -20,13 +21,34 @@ import type { Goal } from '../../../analyze/verdicts/goal-changes.ts';
 import { judgeSides } from '../../../analyze/verdicts/judge-sides.ts';
 import { changeLimits } from '../../../assess/change-limits.ts';
 import { constantSamples, decidingConstant, runUnderConstants } from '../../../assess/constants.ts';
+import { STUDY_DEFAULTS } from '../../../assess/defaults.ts';
+import {
+  dependsOnChance,
+  LARGE_CHANGE,
+  seedSteps,
+  withEnoughSeeds,
+} from '../../../assess/seeds.ts';
 import type { Study } from '../../../assess/study.ts';
 import type { RunResult } from '../../../run/result.ts';
+import { withSeeds } from '../../../scenario/derived/seeds.ts';
+import type { Advice } from './result.ts';
 
 export interface AdviceCandidate {
   readonly change: WhatIf;
   readonly scenario: Scenario;
 }
+
+export interface AdviceEffort {
+  /** Seeds for every change. By default they are added until the best change is clear. */
+  readonly seeds?: number;
+  /** Number of samples of the model constants. */
+  readonly uncertainty: number;
+  /** Samples every change that helps. By default, only the best is, and only if it gains little. */
+  readonly samplesAlways?: boolean;
+}
+
+/** Fewer seeds give no useful interval. */
+export const FIRST_SEEDS = 3;
 
 /** Runs of the scenario as it is, and with each change, at every sample of the constants. */
 interface Sampled {
@@ -49,37 +71,81 @@ async function sampleRuns(
   return { samples, before: ofScenario(0), after: new Map(after) };
 }
 
-/** Measures each change's effect on the thresholds. `uncertainty`: samples of model constants. */
+/** Ranks the changes for each goal, from this many seeds. `idle` changes need only the first. */
+async function rankedWith(
+  seeds: number,
+  given: Scenario,
+  candidates: readonly AdviceCandidate[],
+  idle: ReadonlySet<AdviceCandidate>,
+  study: Study,
+): Promise<GoalAdvice[]> {
+  const scenario = withSeeds(given, seeds);
+  const changed = candidates.map((one) => withSeeds(one.scenario, idle.has(one) ? 1 : seeds));
+  const [before, ...after] = await study.simulate([scenario, ...changed], 'changes');
+  const goals = goalsOf(scenario, before);
+  const byCandidate = candidates.map(({ change }, i) => {
+    const runs = before.slice(0, after[i].length);
+    const side = { scenario: changed[i], runs: after[i] };
+    const all = judgeSides({ scenario, runs }, side, changeLimits(), { goals });
+    return all.flatMap((one) => (one.kind === 'goal' ? effectOn(one, change, all) : []));
+  });
+  return goals.map((goal, i) => ({
+    goal,
+    effects: rankEffects(
+      goal,
+      byCandidate.flatMap((effects) => effects[i] ?? []),
+    ),
+  }));
+}
+
+/** The changes that alter no event. With a fault, they could do so in another seed. */
+async function idleAmong(
+  scenario: Scenario,
+  candidates: readonly AdviceCandidate[],
+  study: Study,
+): Promise<AdviceCandidate[]> {
+  if (dependsOnChance(scenario)) return [];
+  const all = [scenario, ...candidates.map((one) => one.scenario)].map((one) => withSeeds(one, 1));
+  const [[before], ...after] = await study.simulate(all, 'changes');
+  return candidates.filter((_, i) => after[i][0].digest === before.digest);
+}
+
+/** The changes whose verdict the model's constants must confirm. */
+function changesToSample(advice: readonly GoalAdvice[], samplesAlways = false): WhatIf[] {
+  const isSmall = ({ paired }: Effect): boolean => {
+    const means = [paired?.before.mean ?? 0, paired?.after.mean ?? 0];
+    return Math.max(...means) < LARGE_CHANGE * Math.min(...means);
+  };
+  return advice
+    .flatMap(({ effects }) =>
+      samplesAlways ? effects : [bestOf(effects) ?? []].flat().filter(isSmall),
+    )
+    .filter(({ verdict }) => verdict === 'better')
+    .map(({ change }) => change);
+}
+
+/** Measures each change's effect on the thresholds. */
 export async function adviseOn(
   scenario: Scenario,
   candidates: readonly AdviceCandidate[],
-  uncertainty: number,
+  effort: AdviceEffort,
   study: Study,
-): Promise<GoalAdvice[]> {
-  const scenarios = [scenario, ...candidates.map((candidate) => candidate.scenario)];
-  const [before, ...after] = await study.simulate(scenarios, 'changes');
-  const goals = goalsOf(scenario, before);
-  const byCandidate = candidates.map((candidate, i) => {
-    const changed = { scenario: candidate.scenario, runs: after[i] };
-    const all = judgeSides({ scenario, runs: before }, changed, changeLimits(), { goals });
-    return all.flatMap((one) => (one.kind === 'goal' ? effectOn(one, candidate.change, all) : []));
-  });
-  const advice = goals.map((goal, i) => ({
-    goal,
-    effects: byCandidate.flatMap((effects) => effects[i] ?? []),
-  }));
-  const helps = (change: WhatIf) =>
-    advice.some(({ effects }) =>
-      effects.some((effect) => effect.change === change && effect.verdict === 'better'),
-    );
-  const helpful = candidates.filter(({ change }) => helps(change));
-  const sampled = await sampleRuns(scenario, helpful, uncertainty, study);
+): Promise<Pick<Advice, 'goals' | 'seeds' | 'samples'>> {
+  const idle = new Set(effort.seeds ? [] : await idleAmong(scenario, candidates, study));
+  const { seeds, advice } = await withEnoughSeeds(
+    effort.seeds ? [effort.seeds] : seedSteps(FIRST_SEEDS, STUDY_DEFAULTS.adviceSeeds),
+    async (seeds) => ({
+      seeds,
+      advice: await rankedWith(seeds, scenario, candidates, idle, study),
+    }),
+    (found) => hasClearBest(found.advice),
+  );
+  const toSample = changesToSample(advice, effort.samplesAlways);
+  const helpful = candidates.filter(({ change }) => toSample.includes(change));
+  const sampled = await sampleRuns(scenario, helpful, effort.uncertainty, study);
   const judged: GoalAdvice[] = [];
   for (const { goal, effects } of advice) {
-    const seen = rankEffects(
-      goal,
-      effects.map((effect) => underConstants(goal, effect, sampled)),
-    );
+    const seen = effects.map((effect) => underConstants(goal, effect, sampled));
     // Finding the deciding constant takes about 15 runs, so do it only for the best change.
     const first = bestOf(seen);
     const decidedBy =
@@ -88,7 +154,7 @@ export async function adviseOn(
         : null;
     judged.push({ goal, effects: seen.map((e) => (e === first ? { ...e, decidedBy } : e)) });
   }
-  return judged;
+  return { goals: judged, seeds, samples: sampled.samples.length };
 }
 
 /** Adds the effect's range over the sampled constants; undecided if any sample disagrees. */

@@ -13,6 +13,7 @@ import {
   autoSteps,
   dependsOnChance,
   hasEnoughSeeds,
+  LARGE_CHANGE,
   withEnoughSeeds,
 } from '../../../assess/seeds.ts';
 import type { Study } from '../../../assess/study.ts';
@@ -30,9 +31,6 @@ export interface ComparedSets {
   readonly findings: ComparisonFindings;
 }
 
-/** One pair of runs decides a change by this factor. */
-const FACTOR = 2;
-
 function isLarge(change: Change): boolean {
   if (change.kind !== 'asked' && change.kind !== 'figure') return false;
   const values =
@@ -47,7 +45,7 @@ function isLarge(change: Change): boolean {
         change.subject !== 'disruption' &&
         change.unit !== 'ratio'
       : change.statistic === 'p50';
-  return isRobust && Math.max(...values) >= FACTOR * Math.min(...values);
+  return isRobust && Math.max(...values) >= LARGE_CHANGE * Math.min(...values);
 }
 
 /** Whether a clock step has any effect follows from its size, and not from the seed. */
