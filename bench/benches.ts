@@ -15,6 +15,7 @@ import { allCases, quickCases } from './fidelity/cases.ts';
 import { agrees, renderFidelityCsv, renderFidelityTable, runFidelityBench } from './fidelity.ts';
 import { runGateBench } from './gate.ts';
 import { runImportBench } from './import.ts';
+import { runInterfacesBench } from './interfaces.ts';
 import { renderModulesCsv, renderModulesTable, runModulesBench } from './modules.ts';
 import { renderPeerCsv, renderPeerTable, runPeerBench } from './peer.ts';
 import { runRerunsBench } from './reruns.ts';
@@ -37,6 +38,7 @@ export const BENCHES: Readonly<
 > = {
   answers: runAnswersBench,
   drawn: runDrawnBench,
+  interfaces: runInterfacesBench,
   gate: runGateBench,
   reruns: runRerunsBench,
   'scale-model': runScaleModelBench,

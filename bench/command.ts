@@ -42,6 +42,12 @@ export function measureCommand(directory: string, argv: readonly string[], exitC
   return { cpuSeconds: user + system, rssMegabytes: (kibibytes * 1024) / 1e6 };
 }
 
+/** The CPU time of a question in one thread. It may pass, be inconclusive or fail. */
+export function commandSeconds(directory: string, argv: readonly string[]): number {
+  const command = [process.execPath, WAVETANK, ...argv, '--jobs', '1'];
+  return measureCommand(directory, command, [0, 98, 99]).cpuSeconds;
+}
+
 /** `wavetank run` on this scenario, with all its result files. */
 export function measureRun(directory: string, scenario: string): Usage {
   writeFileSync(join(directory, 'scenario.yaml'), scenario);

@@ -2,52 +2,69 @@
 import { stringify } from 'csv-stringify/sync';
 import { quantile } from 'simple-statistics';
 import { markdownTable } from '../src/output/render/markdown-table.ts';
-import { canMeasure, inTemporaryDirectory, measureCommand, WAVETANK } from './command.ts';
-import { drawCommands } from './drawn/commands.ts';
+import { canMeasure, commandSeconds, inTemporaryDirectory } from './command.ts';
+import { argvOf, drawQuestions, oneRunArgv, type Question } from './drawn/questions.ts';
 
 interface Timed {
-  readonly argv: readonly string[];
+  readonly question: Question;
   readonly seconds: number;
   readonly runs: number;
 }
 
-const COUNT = 40;
-/** A pass, an inconclusive answer and a failure. */
-const VERDICT_CODES = [0, 98, 99];
+/** Four in ten questions are a `run`. */
+const MIX: readonly Question['command'][] = [
+  ...(['run', 'run', 'run', 'run'] as const),
+  ...(['sweep', 'compare', 'size', 'capacity', 'review', 'advise'] as const),
+];
+const SMALL_NODES = [3, 5, 10, 20, 30, 50, 100];
+const LARGE_NODES = [500, 1000, 2000, 5000];
 
-function cpuSeconds(argv: readonly string[]): number {
-  const command = [process.execPath, WAVETANK, ...argv, '--jobs', '1'];
-  return inTemporaryDirectory(
-    (directory) => measureCommand(directory, command, VERDICT_CODES).cpuSeconds,
+function timed(question: Question): Timed {
+  const [seconds, ofOneRun] = [argvOf(question), oneRunArgv(question)].map((argv) =>
+    inTemporaryDirectory((directory) => commandSeconds(directory, argv)),
   );
+  return { question, seconds, runs: seconds / ofOneRun };
 }
 
-function rowOf([name, group]: [string, readonly Timed[]]): (string | number)[] {
+function rowsOf(questions: readonly Timed[], nodeCounts: readonly number[]): (string | number)[][] {
   const spread = (values: number[]): string[] =>
     [0.5, 1].map((rank) => quantile(values, rank).toFixed(1));
-  const [seconds, runs] = [group.map((one) => one.seconds), group.map((one) => one.runs)];
-  return [name, group.length, ...spread(seconds), ...spread(runs)];
+  const own = questions.filter(({ question }) => nodeCounts.includes(question.nodes));
+  return [...Map.groupBy(own, ({ question }) => question.command)].map(([command, group]) => [
+    `\`${command}\``,
+    `${nodeCounts[0]} to ${nodeCounts.at(-1)}`,
+    group.length,
+    ...spread(group.map((one) => one.seconds)),
+    ...spread(group.map((one) => one.runs)),
+  ]);
 }
 
-/** `BENCH_SEED` draws other commands. The CSV has each command, the worst first. */
+/** The CSV has each command, the worst first. */
 export function runDrawnBench({ quick }: { readonly quick: boolean }): {
   table: string;
   csv: string;
 } {
-  const seed = process.env.BENCH_SEED ?? '1';
-  const drawn = quick ? drawCommands(seed, 1, [3]) : drawCommands(seed, COUNT);
-  const timed = (canMeasure() ? drawn : [])
-    .map(({ argv, oneRun }): Timed => {
-      const seconds = cpuSeconds(argv);
-      return { argv, seconds, runs: seconds / cpuSeconds(oneRun) };
-    })
-    .sort((a, b) => b.runs - a.runs);
-  const heads = ['command', 'drawn', 'median CPU s', 'most', 'median over one run', 'most'];
-  const rows = [...Map.groupBy(timed, ({ argv }) => `\`${argv[0]}\``)].map(rowOf);
-  const lines = timed.map((one) => [
-    one.argv.join(' '),
-    one.seconds.toFixed(1),
-    one.runs.toFixed(1),
+  const drawn = quick
+    ? drawQuestions(['run'], [3])
+    : [
+        ...drawQuestions([...MIX, ...MIX, ...MIX, ...MIX], SMALL_NODES),
+        ...drawQuestions(MIX, LARGE_NODES),
+      ];
+  const all = (canMeasure() ? drawn : []).map(timed).sort((a, b) => b.runs - a.runs);
+  const heads = [
+    'command',
+    'nodes',
+    'drawn',
+    'median CPU s',
+    'most',
+    'median over one run',
+    'most',
+  ];
+  const rows = [SMALL_NODES, LARGE_NODES].flatMap((nodeCounts) => rowsOf(all, nodeCounts));
+  const lines = all.map(({ question, seconds, runs }) => [
+    argvOf(question).join(' '),
+    seconds.toFixed(1),
+    runs.toFixed(1),
   ]);
   return {
     table: `${markdownTable(heads, rows).join('\n')}\n`,

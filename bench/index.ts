@@ -63,8 +63,8 @@ const program = new Command('npm run bench --')
   .addArgument(
     new Argument(
       '[bench...]',
-      'time to an answer, drawn commands, cost of the reruns, error of the estimate, ' +
-        'the etcd model, a cluster, accuracy of its cohorts, auto against exact fidelity, growth ' +
+      'time to an answer, drawn commands, the library and the page, cost of the reruns, ' +
+        'error of the estimate, the etcd model, a cluster, accuracy of its cohorts, auto against exact fidelity, growth ' +
         'with cluster size, growth by shape, import, another simulator, the event core, CPU time ' +
         'by module',
     ).choices(Object.keys(BENCHES)),

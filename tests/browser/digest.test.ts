@@ -4,10 +4,11 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { build } from '../../scripts/build.mjs';
+import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch } from '../../scripts/chromium.ts';
 import * as library from '../../src/index.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { ROOT } from '../tidy/sources.ts';
-import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch, openPage } from './chromium.ts';
+import { openPage } from './open-page.ts';
 import { simulate } from './simulate.mjs';
 
 interface Context {

@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { suite } from 'uvu';
+import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch } from '../../scripts/chromium.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
-import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch } from './chromium.ts';
 
 interface Context {
   browser: Browser;

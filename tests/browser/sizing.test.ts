@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { suite } from 'uvu';
+import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch } from '../../scripts/chromium.ts';
 import { sizingAnswer } from '../../src/questions/plan/size/page-answer.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
-import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch } from './chromium.ts';
 import { writePage } from './web-page.ts';
 
 const test = suite('browser: sizing');

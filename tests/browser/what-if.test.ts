@@ -4,12 +4,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { suite } from 'uvu';
+import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch } from '../../scripts/chromium.ts';
 import { planRuns } from '../../src/run/plan.ts';
 import { startRun } from '../../src/run/start-run.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readState, scenarioText } from '../../web/state.ts';
 import { temporaryFolder } from '../cli/support.ts';
-import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch } from './chromium.ts';
 import { writePage } from './web-page.ts';
 
 interface Context {

@@ -1,27 +1,8 @@
-/** Launches Chromium, if installed, with pages that can load the given files but no network. */
-import { existsSync, readFileSync } from 'node:fs';
-import { type Browser, chromium } from 'playwright-core';
+/** Opens a page that can load the given files, but has no network. */
+import { readFileSync } from 'node:fs';
+import type { Browser } from 'playwright-core';
 
-/** Defaults to Debian's binary. Set CHROMIUM to use another. */
-export const CHROMIUM = process.env.CHROMIUM ?? '/usr/bin/chromium';
-export const HOW_TO_INSTALL = 'apt-get install -y chromium';
-export const hasChromium = existsSync(CHROMIUM);
-
-const ARGS = [
-  '--headless',
-  '--no-sandbox',
-  '--disable-gpu',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-];
 const ORIGIN = 'http://wavetank.test';
-
-export function launch(): Promise<Browser> {
-  return chromium.launch({ executablePath: CHROMIUM, args: ARGS });
-}
 
 /** Opens a page at a fake origin whose requests are served from `files`. */
 export async function openPage(browser: Browser, files: Readonly<Record<string, string>>) {
