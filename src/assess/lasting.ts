@@ -3,7 +3,6 @@
 import { NS_PER_S, sumAll } from '../../engine/core/index.ts';
 import { stepName } from '../../spec/objects/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { RECOVERY_SECONDS_MAX } from '../analyze/drills/drills.ts';
 import { type WorkSummary, workLeft } from '../analyze/runs/work.ts';
 import { BURST_MARGIN, unreachedOf } from '../analyze/verdicts/doubts.ts';
 import { verdictOf } from '../analyze/verdicts/objections.ts';
@@ -14,6 +13,7 @@ import { AUTO_HORIZON_NS, withinAutoLimits } from '../scenario/resolve/horizon.t
 import { type AskedCase, withHorizon } from './asked-case.ts';
 import { EVENTS, eventsOf } from './budgets.ts';
 import { longerRun, mayFailLater } from './conditions/longer-run.ts';
+import { RECOVERY_WAIT_S } from './faults/recovery.ts';
 import { type Assessed, pointOf } from './outcome.ts';
 import { workOfCases } from './outlook.ts';
 import { autoSteps, hasEnoughSeeds, withAutoSeeds, withEnoughSeeds } from './seeds.ts';
@@ -75,7 +75,7 @@ function burstProgress(latest: Assessed, earlier?: Assessed): BurstProgress | un
   return pods.left < SHRINKING * progressOf(earlier, isPods).left ? pods : undefined;
 }
 
-function secondsForWork(latest: Assessed, earlier?: Assessed): number {
+function secondsForWork(given: Scenario, latest: Assessed, earlier?: Assessed): number {
   const seconds = latest.scenario.horizonNs / NS_PER_S;
   const progress = burstProgress(latest, earlier);
   if (progress !== undefined) {
@@ -85,8 +85,9 @@ function secondsForWork(latest: Assessed, earlier?: Assessed): number {
   }
   // A sparse load that has sent nothing since its last failure is not waiting for a recovery.
   const isIll = latest.point.diagnosis.health.some((one) => !one.recovered && !one.isSilent);
-  const mayRecover = earlier === undefined && isIll && hasEndingFaults(latest.scenario);
-  return seconds + (mayRecover ? RECOVERY_SECONDS_MAX : 0);
+  if (!isIll || !hasEndingFaults(given)) return seconds;
+  const ends = Object.values(RECOVERY_WAIT_S).map((waitS) => given.horizonNs / NS_PER_S + waitS);
+  return ends.find((end) => end > seconds) ?? seconds;
 }
 
 /** The end of a reaction, a burst allowance, failing probes or a recovery. */
@@ -142,7 +143,10 @@ export async function withTimeForWork(given: AskedCase, study: Study): Promise<A
   let earlier: Assessed | undefined;
   while (mayNeedLonger(asked.scenario)) {
     const latest = await simulated(withSeeds(asked.scenario, 1), study);
-    const longer = withHorizon(asked, withinAutoLimits(secondsForWork(latest, earlier)));
+    const longer = withHorizon(
+      asked,
+      withinAutoLimits(secondsForWork(given.scenario, latest, earlier)),
+    );
     if (longer === asked) break;
     asked = longer;
     earlier = latest;
