@@ -37,7 +37,7 @@ export async function withCompactionTried(subject: Assessed, study: Study): Prom
   const diagnosis = subject.point.diagnosis;
   if (!mayBeTheCause(subject)) return diagnosis;
   const without = withoutCompaction(subject.scenario);
-  const after = await rerunWith(without, subject, 'Compaction, left out', study);
+  const after = await rerunWith(without, subject, 'without a compaction', study);
   if (after?.point.diagnosis.verdict !== 'pass') return diagnosis;
   const result = resultLike([subject.scenario], without, [after.run], after.point);
   const cases: OtherCase[] = [{ kind: 'compaction', set: IS_THE_CAUSE.set, result }];

@@ -114,7 +114,7 @@ export function stopText(limit: BindingLimit): string {
   const when = count > 1 ? `${formatCount(Math.ceil(count))} times, first ${at}` : at;
   const whenLost =
     limit.instances > 1 && count > 1
-      ? `${at} (${formatCount(Math.ceil(count))} lost leases in all)`
+      ? `${at} (one of at least ${formatCount(Math.ceil(count))} lost leases)`
       : when;
   switch (kind) {
     case 'etcd-quota':

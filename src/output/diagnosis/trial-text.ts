@@ -56,7 +56,9 @@ function moveText({ measure, unit, before, after }: Move): string {
 /** 'the p99 of API latency is 41 ms'. */
 function resultText({ measure, unit, after }: Move): string {
   if (measure.kind === 'room') return `${measure.room.name} is no longer the limit`;
-  const subject = `${measure.kind === 'lost' ? '' : 'the '}${measureText(measure)}`;
+  if (measure.kind === 'lost')
+    return `the share of ${measureText(measure)} is ${formatValue(after || 0, unit)}`;
+  const subject = `the ${measureText(measure)}`;
   return after ? `${subject} is ${formatValue(after, unit)}` : `${subject} is gone`;
 }
 
