@@ -1,12 +1,17 @@
 /** Asks drawn questions on the command line, in the library and in the page, with equal files. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
 import { hasChromium } from '../scripts/chromium.ts';
 import { markdownTable } from '../src/output/render/markdown-table.ts';
-import { canMeasure, commandSeconds, measureCommand, WAVETANK } from './command.ts';
+import {
+  canMeasure,
+  measureCommand,
+  measureQuestion,
+  temporaryDirectory,
+  WAVETANK,
+} from './command.ts';
 import { pageSeconds } from './drawn/page.ts';
 import { argvOf, caseArgv, drawQuestions, type Question } from './drawn/questions.ts';
 
@@ -29,7 +34,7 @@ function callsOf({ command, vary }: Question, [plain, changed]: readonly string[
 }
 
 async function rowOf(question: Question): Promise<string[]> {
-  using directory = mkdtempDisposableSync(join(tmpdir(), 'wavetank-bench-'));
+  using directory = temporaryDirectory();
   const { path } = directory;
   const printed = (...argv: string[]): string =>
     execFileSync(process.execPath, [WAVETANK, ...argv], { cwd: path, encoding: 'utf8' });
@@ -41,7 +46,7 @@ async function rowOf(question: Question): Promise<string[]> {
   const { argv, program } = callsOf(question, texts);
   writeFileSync(join(path, 'ask.mjs'), program);
   const seconds = [
-    commandSeconds(path, argv),
+    (await measureQuestion(path, argv)).cpuSeconds,
     measureCommand(path, [process.execPath, 'ask.mjs']).cpuSeconds,
   ];
   if (question.command === 'run' && hasChromium) {
