@@ -16,7 +16,6 @@ export interface Answered extends Diagnosis {
   readonly point: PointSummary;
   /** The assignments of the remedy that was tried, or else of the first one. */
   readonly set: readonly string[];
-  readonly labels: readonly string[];
   readonly text: string;
 }
 
@@ -44,7 +43,6 @@ export function answerOf(point: PointSummary): Answered {
     ...diagnosis,
     point,
     set: remedies.flatMap(({ set }) => set),
-    labels: paragraphs.map(({ label }) => label),
     text: [headline([point]).text, ...lines].join('\n'),
   };
 }

@@ -53,18 +53,17 @@ test('both round trips are named, and neither is advised away', async () => {
 test('a fault that harms only health stands with that miss, apart from the cause', async () => {
   const fault =
     'faults=[{name: standby, at: 2s, kill: kube-scheduler/2, for: 8s}, {name: node, at: 2s, kill: node/worker-1}]';
-  const { causes, labels, point } = recorded(await tried(CLUSTER, ...SLOW_WRITES, fault));
+  const { causes, point } = recorded(await tried(CLUSTER, ...SLOW_WRITES, fault));
   assertShape(causes[0], { kind: 'webhook', explains: undefined });
   assertShape(causes, including({ name: 'node', explains: { signal: { kind: 'nodes' } } }));
   assertShape(causes, lacking({ kind: 'fault', explains: undefined }));
-  assert.deepEqual(labels.slice(0, 2), ['Cause', 'Cause']);
   assert.ok(headline([point]).text.includes(missClause(point.thresholds[0], point)));
 });
 
 test('without reruns, a fault is only a suspect', () => {
   const fault = 'faults=[{name: proxy, at: 2s, kill: kube-proxy/worker-1}]';
-  const { labels } = recorded(untried(CLUSTER, ...SLOW_WRITES, fault));
-  assert.deepEqual(labels.slice(0, 2), ['Cause', 'Suspect']);
+  const { text } = recorded(untried(CLUSTER, ...SLOW_WRITES, fault));
+  assert.match(text, /^Cause: [^"]*"vault"\. Not confirmed [^"]*"proxy"/m);
 });
 
 test('the crash of a leader gets a shorter lease', async () => {
@@ -134,10 +133,7 @@ test('the remedy for a setting of one member has the value of the others', async
 test('a link that loses packets is named in the cause and the setting', async () => {
   const lossy = 'network.pairs=[{between: [client, etcd/0], loss: 20%}]';
   const { causes } = recorded(await tried(ETCD, 'etcd.firstLeader=etcd/0', lossy));
-  assertShape(causes, [
-    { kind: 'setting', settings: [{ field: 'network.pairs.loss' }] },
-    { kind: 'packet-loss', name: 'client and etcd/0' },
-  ]);
+  assertShape(causes, [{ kind: 'lossy-window', name: 'client and etcd/0' }]);
   const { scenario } = parseScenario(HEAD + ETCD, {
     file: 'a.yaml',
     overrides: [lossy],
@@ -162,14 +158,14 @@ test("the scheduler's Events do not count against the rate limit of its bindings
 });
 
 test('k3s has a note on kine, unless its etcd is external', () => {
-  const codes = (topology: string): string[] => {
+  const subjects = (topology: string) => {
     const plane = `kubernetes.controlPlane={distribution: k3s, topology: ${topology}}`;
     const { runs, scenario } = simulate(HEAD + CLUSTER, ['horizon=1s', plane]);
     const summary = summarize(runs, [{ scenario }], { version: '', modelRevision: 0 });
-    return (summary.notes ?? []).map(({ code }) => code);
+    return (summary.notes ?? []).map(({ subject }) => subject);
   };
   assert.deepEqual(
-    ['stacked', 'external'].map((topology) => codes(topology).includes('kine')),
+    ['stacked', 'external'].map((topology) => subjects(topology).includes('kine')),
     [true, false],
   );
 });

@@ -432,7 +432,8 @@ export const PLANTED: readonly Planted[] = [
       `${NODES}.count=300`,
       'horizon=14s',
       'kubernetes.kubeScheduler.config.percentageOfNodesToScore=100',
-      'constants={scheduler.scoreNodeNs: 1500000}',
+      // A cycle takes 350 ms with 300 scored nodes, and 120 ms with 100. A pod arrives every 170 ms.
+      'constants={scheduler.scoreNodeNs: 550000}',
       `${CHURN}.pods=6/s`,
       'thresholds.1.expect=p50 < 2s',
     ],

@@ -30,6 +30,8 @@ const VERBS: Table = Object.fromEntries(
   ]),
 );
 
+const SHUTS_DOWN = `${THREE_SERVERS}; horizon=100s; ${fault('restart: kube-apiserver/1')}`;
+
 /**
  * Further settings for all choices of `FIELD`, or for `FIELD=CHOICE`. They can set the field itself
  * to the choice to compare with. Settings after `=>` apply only together with the new choice.
@@ -45,6 +47,9 @@ export const CHOICES: Table = {
     'certificate=peer': `${THREE_SERVERS}; horizon=8s; .expireCertificate=etcd/1; .certificate=server; faults[1]={at: 300ms, kill: etcd/1, for: 100ms}`,
   }),
   'kubernetes.controlPlane.distribution=talos': THREE_SERVERS,
+  // These differ from aws only in the shutdown delay of replicated API servers: 129 s there.
+  'kubernetes.controlPlane.platform=gcp': SHUTS_DOWN,
+  'kubernetes.controlPlane.platform=other': SHUTS_DOWN,
   ...under(API, {
     'healthCheck=healthz': `.extraArgs.shutdown-delay-duration=5s; ${fault('restart: kube-apiserver/1')}`,
     'loadBalancer=clientList': '.loadBalancer=loadBalancer',

@@ -71,7 +71,8 @@ const CASES: GateCase[] = [
     name: 'API servers that now use all members of etcd',
     after: { 'kubeadm.yaml': kubeadm({ api: { 'etcd-servers': ALL_MEMBERS } }) },
     flags: ['--tolerance', 'health=any', ...ONCE],
-    code: 0,
+    // The number of members is simulated, but their addresses cannot be checked.
+    code: 98,
     has: { ways: ['standard', 'roll', 'crash', 'standby', 'freeze', 'standby-freeze'] },
   },
   {

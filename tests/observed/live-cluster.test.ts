@@ -12,6 +12,7 @@ import { roleYaml } from '../../src/sources/kubectl/resources.ts';
 import { Cluster, SECRET_VALUE, SHAPES } from '../../validation/own-cluster/measure/clusters.ts';
 import { ControlPlane } from '../../validation/twin/processes/control-plane.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { assertShape } from '../support/shape.ts';
 import { startFaultyProxy } from './faulty-proxy.ts';
 
 const test = suite('a live cluster');
@@ -32,10 +33,9 @@ async function wavetank(args: string, KUBECONFIG: string) {
 
 async function planned(command: string, flags: string) {
   const files = [join(cwd, 'cluster.yaml'), '--out', join(cwd, command)];
-  const { code, out, err } = await call([command, ...files, ...flags.split(' ')]);
+  const { code, out, err } = await call([command, ...files, ...flags.split(' '), '-o', 'json']);
   assert.equal(code, 0, out + err);
-  // A long first line is wrapped, without an indent.
-  return out.replaceAll(/\n(?=\S)/g, ' ');
+  return JSON.parse(out);
 }
 
 const textsOf = (directory: string) =>
@@ -142,13 +142,14 @@ if (BIN === '') {
     assert.match(yaml, /kind: CustomResource/);
     for (const value of [SECRET_VALUE, btoa(SECRET_VALUE).slice(0, 30)])
       assert.ok(!(least + yaml + textsOf('saved').join('')).includes(value));
-    assert.match(await planned('size', '--grow 3'), /^\d+ hosts? of .* for 18 nodes/);
+    const sized = await planned('size', '--grow 3');
+    assertShape(sized, { verdict: 'good', size: { hosts: 1 }, cluster: { nodes: 18 } });
     // The cores and the disk of a busy test machine must not decide the answer.
     const host = '-s kubernetes.controlPlane.memory=3GiB -s kubernetes.controlPlane.cores=8';
-    assert.match(
-      await planned('capacity', `--uncertainty 0 --tolerance 30% --failover estimate ${host}`),
-      /^(Fits with little headroom\. )?(Plan for [\d,]+ nodes? .*|With the margin, .*) on 1 host of 8 vCPUs and 3 GiB/,
-    );
+    const flags = `--uncertainty 0 --tolerance 30% --failover estimate ${host}`;
+    assertShape((await planned('capacity', flags)).answers, [
+      { plan: { hosts: { hosts: 1, cores: 8, memoryGiB: 3 } } },
+    ]);
   });
 }
 

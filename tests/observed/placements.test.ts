@@ -4,14 +4,15 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { SchedulingAttempt } from '../../spec/objects/index.ts';
+import { sumAll } from '../../engine/core/index.ts';
+import type { ResourceList, SchedulingAttempt } from '../../spec/objects/index.ts';
 import { importCluster } from '../../src/import/dump/import-cluster.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import {
   COMMON,
   drawCluster,
   type Manifest,
 } from '../../validation/control-plane/measure/clusters.ts';
-import { IS_FULL } from '../support/level.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
 import { resultOf } from '../support/result-of.ts';
 
@@ -22,11 +23,38 @@ const STRIDE = process.env.WAVETANK_CLUSTERS === 'all' ? 1 : 7;
 /** The run is long enough for exactly one scheduling attempt. */
 const OVERRIDES = ['horizon=20ms', 'warmup=0s'];
 
-function attemptIn(objects: readonly Manifest[], version: string): SchedulingAttempt {
+function imported(objects: readonly Manifest[]): string {
   const chunks = [JSON.stringify({ kind: 'List', items: [...COMMON, ...objects] })];
   const options = { name: 'drawn', description: '', partial: false };
-  const { yaml } = importCluster([{ name: 'dump.json', chunks }], options);
-  const pods = resultOf(yaml!, [...OVERRIDES, `kubernetes.version="${version}"`]).timeline!.pods;
+  return importCluster([{ name: 'dump.json', chunks }], options).yaml!;
+}
+
+/**
+ * The measurement had no kubelets, so a node could hold more than is allocatable. A kubelet rejects
+ * such pods, and a run starts with them elsewhere.
+ */
+function hasOverfullNode(yaml: string): boolean {
+  const { nodeGroups, objects } = parseScenario(yaml, { file: 'x.yaml' }).scenario!.kubernetes!;
+  return nodeGroups.some(({ names, allocatable, kubelet }) =>
+    names.some((node) => {
+      const requests = objects.flatMap(({ nodes, template }) =>
+        nodes.filter((one) => one === node).map(() => template!.spec.requests),
+      );
+      const exceeds = (of: (list: ResourceList) => number) =>
+        sumAll(requests.map(of)) > of(allocatable);
+      const extended = requests.flatMap((one) => Object.keys(one.extended));
+      return (
+        requests.length > kubelet.maxPods ||
+        exceeds((list) => list.cpuMilli) ||
+        exceeds((list) => list.memoryBytes) ||
+        extended.some((name) => exceeds((list) => list.extended[name] ?? 0))
+      );
+    }),
+  );
+}
+
+function attemptIn(yaml: string, version: string): SchedulingAttempt {
+  const pods = resultOf(yaml, [...OVERRIDES, `kubernetes.version="${version}"`]).timeline!.pods;
   assert.deepEqual(
     pods.map(({ attempts }) => attempts),
     [1],
@@ -76,16 +104,20 @@ test('feasible nodes, top scores, reasons and victims match a real kube-schedule
   const differences: string[] = [];
   const all = measuredRows(new URL(DATA, import.meta.url)).filter((_, i) => i % STRIDE === 0);
   assert.ok(all.length >= 300);
-  const answers = IS_FULL ? all : all.slice(0, 50);
-  for (const real of answers) {
+  let compared = 0;
+  for (const real of all) {
     const { topic, objects, hash } = drawCluster(Number(real.cluster));
     assert.equal(hash, real.hash, 'the generated clusters changed: measure them again');
+    const yaml = imported(objects);
+    if (hasOverfullNode(yaml)) continue;
+    compared++;
     try {
-      isAsAnswered(attemptIn(objects, real.version), real);
+      isAsAnswered(attemptIn(yaml, real.version), real);
     } catch (error) {
       differences.push(`cluster ${real.cluster}, ${topic}: ${error}`.replaceAll(/\s+/g, ' '));
     }
   }
+  assert.ok(compared > 0.7 * all.length, `${compared} of ${all.length}`);
   assert.ok(differences.length === 0, `${differences.length} differ:\n${differences.join('\n')}`);
 });
 
