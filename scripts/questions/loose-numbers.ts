@@ -32,6 +32,8 @@ const SHOWN_METRICS: readonly string[] = [STEP_METRIC, NO_SPARE_METRIC];
 
 function collect(data: unknown, numbers: number[], words: Set<string>): void {
   if (typeof data === 'number') numbers.push(Math.abs(data));
+  // The values of a varied parameter are texts.
+  if (typeof data === 'string' && /^\d+\.\d+$/.test(data)) numbers.push(Number(data));
   if (typeof data === 'string' && !/^[\da-f]{16,}$/.test(data))
     for (const word of data.match(/\d+(?:,\d{3})*(?:\.\d+)?/g) ?? []) words.add(word);
   if (typeof data !== 'object' || data === null) return;

@@ -6,40 +6,67 @@
 import { sumAll } from '../../engine/core/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { casesOf, type Drill } from '../analyze/drills/drills.ts';
-import { expectedWork } from '../run/expected-work.ts';
+import { DRILL_FACTOR, expectedWork } from '../run/expected-work.ts';
 import { leaderVariants } from './conditions/leader.ts';
 import { slowPeriodVariant } from './conditions/slow-period.ts';
 import { drillSeconds } from './faults/drill.ts';
 import { dependsOnChance } from './seeds.ts';
+import type { Study } from './study.ts';
 
-/** A fault gets all its seeds, or reruns for its harm. `further` are a baseline or slower CPUs. */
-const RUNS = { byChance: 3, steady: 1.5, further: 0.75 } as const;
-/** The canaries and the relists add to the load of a drill. */
-const DRILL_FACTOR = 1.4;
+/** A fault ends after one seed if it does harm, and gets all five if it does none. */
+const SEEDS = { byChance: 3, steady: 2.5, large: 1.25 } as const;
+/** One run of more work than this usually decides alone. */
+const LARGE_WORK = 1.5e6;
+/** Runs such as a baseline, or one on slower CPUs. */
+const FURTHER_RUNS = { perCase: 0.75, perAnswer: 0.75 } as const;
+/** The search for a cause and a remedy. */
+export const LIKELY_RERUNS = 3.5;
 
 function conditionsOf(scenario: Scenario): number {
   return leaderVariants(scenario).length + (slowPeriodVariant(scenario) ? 1 : 0);
 }
 
-/** For what follows once these scenarios have run with their seeds. */
-export function workAfterSeeds(scenarios: readonly Scenario[]): number {
-  const runsOf = (one: Scenario): number => RUNS.further + one.replications * conditionsOf(one);
+function likelySeeds(scenario: Scenario): number {
+  if (!scenario.addsSeeds) return scenario.replications;
+  if (dependsOnChance(scenario)) return SEEDS.byChance;
+  return expectedWork(scenario) > LARGE_WORK ? SEEDS.large : SEEDS.steady;
+}
+
+function workOf(scenarios: readonly Scenario[], runsOf: (one: Scenario) => number): number {
   return sumAll(scenarios.map((one) => runsOf(one) * expectedWork(one)));
 }
 
-function likelySeeds(scenario: Scenario): number {
-  if (!scenario.addsSeeds) return scenario.replications;
-  return dependsOnChance(scenario) ? RUNS.byChance : RUNS.steady;
+export function workOfSeeds(scenarios: readonly Scenario[]): number {
+  return workOf(scenarios, likelySeeds);
 }
 
 /** For the cases that decide these scenarios. */
 export function workOfCases(scenarios: readonly Scenario[]): number {
-  const runsOf = (one: Scenario): number => likelySeeds(one) * (1 + conditionsOf(one));
-  return sumAll(scenarios.map((one) => runsOf(one) * expectedWork(one)));
+  return workOf(scenarios, (one) => likelySeeds(one) * (1 + conditionsOf(one)));
+}
+
+/** For what follows their seeds. `explains` is false if no cause is tried after a miss. */
+export function workAfterSeeds(scenarios: readonly Scenario[], explains: boolean): number {
+  const [first] = scenarios;
+  const mayDoHarm = dependsOnChance(first) && likelySeeds(first) <= SEEDS.byChance;
+  const ofAnswer = FURTHER_RUNS.perAnswer + (explains && mayDoHarm ? LIKELY_RERUNS : 0);
+  const ofCase = (one: Scenario): number =>
+    FURTHER_RUNS.perCase + likelySeeds(one) * conditionsOf(one);
+  return workOf(scenarios, ofCase) + ofAnswer * expectedWork(first);
 }
 
 export function workOfDrills(drills: readonly Drill[], scenario: Scenario): number {
   const cases = drills.flatMap((drill) => casesOf(drill, scenario));
   const seconds = cases.map(({ quietSeconds }) => drillSeconds(quietSeconds));
   return sumAll(seconds.map((one) => DRILL_FACTOR * expectedWork(scenario, one)));
+}
+
+/** A study for one step of a question. What that step expects is followed by this much work. */
+export function followedBy(study: Study, work: number): Study {
+  return {
+    simulate: study.simulate.bind(study),
+    rerun: study.rerun?.bind(study),
+    execute: study.execute?.bind(study),
+    expect: (own) => study.expect?.(own + work),
+  };
 }

@@ -8,6 +8,8 @@ import { nominalHorizonNs } from '../scenario/derived/open-ended.ts';
 /** Roughly in events. A client without a rate sends about 200 requests per second. */
 const COST = { run: 20_000, initialObject: 10, pod: 250, request: 20 } as const;
 const PER_SECOND = { etcd: 400, kubernetes: 1000, node: 20, client: 200 * COST.request } as const;
+/** In a drill, the canaries, the retries and the relists add to the load. */
+export const DRILL_FACTOR = 2;
 
 function loadWork(load: LoadScenario, cluster: KubernetesScenario, seconds: number): number {
   if (load.kind === 'create') return COST.pod * podsOfSet(load.set, cluster.nodeGroups);
@@ -28,5 +30,6 @@ export function expectedWork(
   if (kubernetes === null) return work;
   work += COST.run + COST.initialObject * initialObjects(scenario);
   work += (PER_SECOND.kubernetes + PER_SECOND.node * totalNodes(kubernetes.nodeGroups)) * seconds;
-  return kubernetes.load.reduce((sum, load) => sum + loadWork(load, kubernetes, seconds), work);
+  for (const load of kubernetes.load) work += loadWork(load, kubernetes, seconds);
+  return kubernetes.canaries ? DRILL_FACTOR * work : work;
 }

@@ -82,7 +82,8 @@ test('progress prints nothing for 2 s and then one line every 5 s', () => {
   assert.strictEqual(
     printed.err,
     [
-      'sweep: 10 %, 1/2 runs, 18 s to go',
+      // So early, the speed is that of unoptimized code.
+      'sweep: 10 %, 1/2 runs',
       'sweep: 35 %, 1/2 runs, 13 s to go',
       'sweep: 60 %, 1/2 runs, 8 s to go',
       'sweep: 85 %, 1/2 runs, 3 s to go',

@@ -432,7 +432,7 @@ export const PLANTED: readonly Planted[] = [
       `${NODES}.count=300`,
       'horizon=14s',
       'kubernetes.kubeScheduler.config.percentageOfNodesToScore=100',
-      // A cycle takes 350 ms with 300 scored nodes, and 120 ms with 100. A pod arrives every 170 ms.
+      // A cycle takes 350 ms with 300 scored nodes, and 120 ms with 100. Pods are 170 ms apart.
       'constants={scheduler.scoreNodeNs: 550000}',
       `${CHURN}.pods=6/s`,
       'thresholds.1.expect=p50 < 2s',

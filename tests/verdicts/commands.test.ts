@@ -74,13 +74,13 @@ for (const time of ['0s', '15s']) {
     const [signal] = diagnosisOf(ran).health;
     assertShape(work[0], { kind: 'pods', causes: [{ cause: 'not scheduled' }] });
     assertShape(signal, { kind: 'leaders', subject: 'kube-scheduler' });
+    const has = (text: string, part: string) => text.replace(/\s+/g, ' ').includes(part);
     for (const text of [ran.out, gate.out, page])
-      for (const part of [
-        lostWorkText(work[0]),
-        healthClause(signal),
-        thresholdLabel(thresholds.find(({ verdict }) => verdict === 'fail')!),
-      ])
-        assert.ok(text.replace(/\s+/g, ' ').includes(part), part);
+      for (const part of [lostWorkText(work[0]), healthClause(signal)])
+        assert.ok(has(text, part), part);
+    // The table of a run with a fault has what users feel, and the others have the checks.
+    const label = thresholdLabel(thresholds.find(({ verdict }) => verdict === 'fail')!);
+    for (const text of [gate.out, page]) assert.ok(has(text, label), label);
     record(verdictText(ran), verdictText(gate));
   });
 }

@@ -11,6 +11,7 @@ import {
   recoveryThresholds,
 } from '../../analyze/drills/failover.ts';
 import { type DrillCase, worstCase } from '../../analyze/drills/worst-case.ts';
+import { expectedWork } from '../../run/expected-work.ts';
 import type { RunResult } from '../../run/result.ts';
 import { EVENTS } from '../budgets.ts';
 import { withTimes } from '../conditions/longer-run.ts';
@@ -120,8 +121,11 @@ async function runCase(
   };
   // The length of a roll includes the start of each server, during which its clients list again.
   const quietS = drill.quietSeconds + (drill.kind === 'roll' ? 0 : relistS);
-  const first = await attempt(Math.min(quietS, longestS));
-  const last = first.failover.outcome === 'slow' ? await attempt(longestS) : first;
+  let last = await attempt(Math.min(quietS, longestS));
+  if (last.failover.outcome === 'slow') {
+    study.expect?.(expectedWork(last.scenario, drillSeconds(longestS)));
+    last = await attempt(longestS);
+  }
   if (last.failover.outcome === 'recovered') return last;
   return { ...last, diagnosis: judgeRuns(last.scenario, [last.run]).summary.diagnosis };
 }

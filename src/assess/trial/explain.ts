@@ -17,6 +17,7 @@ import { remediesToTry } from '../../analyze/causes/remedy-order.ts';
 import { decidingObjection } from '../../analyze/verdicts/objections.ts';
 import { expectedWork } from '../../run/expected-work.ts';
 import { type Assessed, fails, hasCollapsed, type Outcome, outcomeOf } from '../outcome.ts';
+import { LIKELY_RERUNS } from '../outlook.ts';
 import type { Study } from '../study.ts';
 import { tryBreakers, withBreakers } from './breakers.ts';
 import { EventSuspects } from './events.ts';
@@ -27,8 +28,6 @@ import { type RemedySearch, type TriedRemedies, tryRemedies } from './try-remedi
 
 /** The load is tested at this fraction of its rate. */
 const LOAD_DIVISOR = 4;
-/** For the waiting time. */
-const LIKELY_RERUNS = 4;
 
 /** `read([])` should list the scenario's changed settings. */
 export interface Explainable extends Assessed, Pick<RemedySearch, 'read'> {

@@ -12,7 +12,7 @@ const LINE_EVERY_MS = 5_000;
 const STEPS = 1_000;
 const POSITION_EVERY_MS = 250;
 /** Before this, the speed is that of unoptimized code, and would predict several times too much. */
-const ESTIMATE_AFTER_MS = 1_500;
+const ESTIMATE_AFTER_MS = 3_000;
 /** A job is long if this much remains. */
 const LONG_MS = 180_000;
 /** A job is called long only once, so that waits for a steadier speed. */

@@ -123,7 +123,9 @@ export function thresholdSubject({
   window,
 }: Pick<ThresholdResult, 'metric' | 'statistic' | 'window'>): string {
   const isTitled =
-    (statistic === 'availability' && sloTitle(metric) !== metric) || benchmarkFigureName(metric);
+    (statistic === 'availability' && sloTitle(metric) !== metric) ||
+    (statistic === 'max' && isHealthThreshold({ metric })) ||
+    benchmarkFigureName(metric);
   const word = statistic === 'availability' ? 'success rate' : statistic;
   return `${isTitled ? '' : `${word} of `}${metricLabel(metric)}${inWindow(window)}`;
 }

@@ -33,9 +33,7 @@ function hasFailures(point: PointSummary, { points }: AskedCases): boolean {
   return hasMisses(point, isOpenEnded(points[point.point].scenario) ? ['room', 'ill'] : ['room']);
 }
 
-export interface ExplainOptions extends Pick<CaseOptions, 'onProvisional'> {
-  /** Whether to try causes and remedies. By default a miss is explained, within a budget. */
-  readonly try?: boolean;
+export interface ExplainOptions extends Pick<CaseOptions, 'onProvisional' | 'try'> {
   /** Gets the final decision and table before the causes are tried. */
   readonly onVerdict?: (start: Pick<Answer, 'verdict' | 'table'>) => void;
 }

@@ -19,7 +19,7 @@ export interface CaseSide extends Pick<AskedCases, 'name' | 'points'> {
 export type AskedSide = ResultSet | CaseSide;
 
 /** A comparison often needs more seeds than the verdicts of its sides. */
-const SIDES_FACTOR = 1.5;
+const SIDES_FACTOR = 1.25;
 
 export function isStored(side: AskedSide): side is ResultSet {
   return 'modelRevision' in side;

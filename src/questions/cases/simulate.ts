@@ -4,7 +4,7 @@ import { groupsBy } from '../../../engine/core/index.ts';
 import type { AskedCase } from '../../assess/asked-case.ts';
 import { decidingCaseOf } from '../../assess/deciding-case.ts';
 import { withTimeForWork } from '../../assess/lasting.ts';
-import { workAfterSeeds, workOfCases } from '../../assess/outlook.ts';
+import { workAfterSeeds, workOfSeeds } from '../../assess/outlook.ts';
 import { withAutoSeeds } from '../../assess/seeds.ts';
 import type { Executed, Study } from '../../assess/study.ts';
 import { execute } from '../../assess/study.ts';
@@ -24,6 +24,8 @@ import { untilDecided, withAutoDecided } from './seeds.ts';
 export interface CaseOptions extends PlanOptions, UntilOptions {
   /** Gives `replications: auto` all its seeds, as results for a later gate need them. */
   readonly hasAllSeeds?: boolean;
+  /** Whether to try causes and remedies. By default a miss is explained, within a budget. */
+  readonly try?: boolean;
   /** Where the study stores its runs. They are then read from there, and none stays in memory. */
   readonly store?: Pick<RunStore, 'load'>;
   /** Gets a verdict that further runs can change. */
@@ -97,14 +99,20 @@ export async function simulateCases(
     return store ? storedRuns(asked, store) : (point) => byPoint[point];
   };
 
-  study.expect?.(workOfCases(given.points.map(({ scenario }) => scenario)));
+  const expect = ({ points }: AskedCases, hasSeeds = false): void => {
+    const all = points.map(({ scenario }) => scenario);
+    study.expect?.((hasSeeds ? 0 : workOfSeeds(all)) + workAfterSeeds(all, options.try !== false));
+  };
+
+  expect(given);
   const lasting = await withEachCase(given, (one) => withTimeForWork(one, study));
+  expect(lasting);
   const firstRuns = onProvisional && new FirstRuns(lasting.points, onProvisional);
   // These runs are made side by side. The deciding cases then find most of theirs in the cache.
   const seeded = await withAutoDecided(lasting, options, study, firstRuns);
   const plans = plansOf(seeded, { queue });
   const first = await execute(study, plans, { ...batch, firstRuns });
-  study.expect?.(workAfterSeeds(seeded.points.map(({ scenario }) => scenario)));
+  expect(seeded, true);
   const { results: _, ...counts } = first;
   const isWhole = !first.interrupted && first.failure === null;
   const decided = isWhole ? await withDecidingCases(lasting, options, study) : null;

@@ -11,6 +11,7 @@ import {
 } from '../../analyze/drills/drills.ts';
 import type { Failover } from '../../analyze/drills/failover.ts';
 import { runDrill } from '../../assess/faults/drill.ts';
+import { followedBy, workOfDrills } from '../../assess/outlook.ts';
 import type { ReadScenario } from '../../assess/study.ts';
 import type { ConfirmationResult, PlannerOptions } from './confirm.ts';
 import { withoutCronBurst } from './demand/cron-bursts.ts';
@@ -52,9 +53,10 @@ export async function failoverOutcome(
   const read: ReadScenario = (set) => withoutCronBurst(whole(set));
   const relistS = Math.min(RECOVERY_SECONDS_MAX, expectedSeconds) - DETECTION_SECONDS;
   const failovers: Failover[] = [];
-  for (const drill of drills) {
+  for (const [i, drill] of drills.entries()) {
+    const beforeLater = followedBy(study, workOfDrills(drills.slice(i + 1), steady));
     const options = { read, judgesThresholds: true, relistS, label: `confirm, ${drill.name}` };
-    const { failover, diagnosis } = await runDrill(drill, options, study);
+    const { failover, diagnosis } = await runDrill(drill, options, beforeLater);
     failovers.push(failover);
     if (diagnosis !== undefined) return { verdict: 'bad', failovers, diagnosis };
   }

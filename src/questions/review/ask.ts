@@ -19,7 +19,7 @@ import { passedIfFarBelow } from '../../assess/few-samples.ts';
 import { lacksLimits } from '../../assess/implied-slos.ts';
 import { judgeOnce } from '../../assess/judge.ts';
 import { type Assessed, fails } from '../../assess/outcome.ts';
-import { workOfCases, workOfDrills } from '../../assess/outlook.ts';
+import { followedBy, workOfCases, workOfDrills } from '../../assess/outlook.ts';
 import type { Study } from '../../assess/study.ts';
 import { expectedWork } from '../../run/expected-work.ts';
 import { measureAdded } from '../cases/added-figures.ts';
@@ -49,6 +49,8 @@ const WARMUP_MAX_S = 10;
 /** Time for etcd to elect a leader and serve the waiting requests. */
 const ELECTED_S = 5;
 const LOAD_FACTORS = [1, 2, 4];
+/** Drills of more expected work exceed the budget for remedies. */
+const QUICK_DRILLS_WORK = 3 * EVENTS.remedies;
 
 const CLUSTER_SERVICES: readonly ReviewedService[] = [
   { name: 'API calls', metric: 'rest_client_requests_total', countsFailures: true, isApi: true },
@@ -79,7 +81,8 @@ async function faultsAndDrills(
     ...run,
     repeat: run.set && options.commandFor?.(run.set, run.seed),
   });
-  const drills = (await reviewDrills(scenario, options, study)).map(repeatable);
+  const beforeFaults = followedBy(study, workOfFaults(scenario, options));
+  const drills = (await reviewDrills(scenario, options, beforeFaults)).map(repeatable);
   if (options.scope === 'drills') return { drills, hasOnlyDrills: true };
   options.onDrills?.(drills);
   const { faults, store } = await faultsOf(scenario, options, study);
@@ -117,12 +120,18 @@ function lossesOf({ scenario, runs }: Assessed): ReviewResult['withoutDrill'] {
   };
 }
 
-function expectedWorkOf(scenario: Scenario, { roll, scope, tries }: ReviewOptions): number {
-  const drills = workOfDrills(drillsOf(scenario, roll).filter(needsRun), scenario);
-  const hasRemedies = tries ?? drills <= EVENTS.remedies;
+function workOfFaults(scenario: Scenario, { scope }: ReviewOptions): number {
   const faults = scope === 'drills' ? 0 : reviewFaults(scenario).length;
-  const ofFaults = faults * expectedWork(scenario, CLUSTER_FAULT_S);
-  return workOfCases([scenario]) + (hasRemedies ? 1 + REMEDY_ROUNDS : 1) * drills + ofFaults;
+  return faults * expectedWork(scenario, CLUSTER_FAULT_S);
+}
+
+function expectedWorkOf(scenario: Scenario, options: ReviewOptions): number {
+  const { roll, tries } = options;
+  const drills = workOfDrills(drillsOf(scenario, roll).filter(needsRun), scenario);
+  // Only the drills show whether they are quick enough for remedies, so half of those count.
+  const remedyShare = tries === undefined ? Number(drills <= QUICK_DRILLS_WORK) / 2 : Number(tries);
+  const ofFaults = workOfFaults(scenario, options);
+  return workOfCases([scenario]) + (1 + remedyShare * REMEDY_ROUNDS) * drills + ofFaults;
 }
 
 export async function review(

@@ -25,7 +25,7 @@ import {
   runDrill,
   validDrillSettings,
 } from '../../assess/faults/drill.ts';
-import { workOfDrills } from '../../assess/outlook.ts';
+import { followedBy, workOfDrills } from '../../assess/outlook.ts';
 import type { Study } from '../../assess/study.ts';
 import { improve, type Progress } from '../../assess/trial/improve.ts';
 import type { ReviewedDrill } from './result.ts';
@@ -136,8 +136,10 @@ export async function reviewDrills(
   if (own.kubernetes?.provider !== undefined)
     return drills.map((drill) => ({ drill: { ...drill, stops: undefined, obstacle: 'managed' } }));
   const attempts: (Attempt | null)[] = [];
-  for (const drill of drills)
-    attempts.push(needsRun(drill) ? await attemptOf(drill, [], choices, study) : null);
+  for (const [i, drill] of drills.entries()) {
+    const beforeLater = followedBy(study, workOfDrills(drills.slice(i + 1).filter(needsRun), own));
+    attempts.push(needsRun(drill) ? await attemptOf(drill, [], choices, beforeLater) : null);
+  }
   const events = attempts.reduce((sum, one) => sum + (one?.run.eventCount ?? 0), 0);
   const { tries = events <= EVENTS.remedies } = choices;
   if (tries) study.expect?.(REMEDY_ROUNDS * workOfDrills(drills.filter(needsRun), own));

@@ -9,6 +9,7 @@ import type { AskedCase } from '../../../assess/asked-case.ts';
 import { changeLimits } from '../../../assess/change-limits.ts';
 import { decidingCase } from '../../../assess/deciding-case.ts';
 import { pointOf } from '../../../assess/outcome.ts';
+import { followedBy } from '../../../assess/outlook.ts';
 import type { Study } from '../../../assess/study.ts';
 import { explain } from '../../../assess/trial/explain.ts';
 import { profilesByName } from '../../../import/profiles/named.ts';
@@ -17,7 +18,7 @@ import { expectedWork } from '../../../run/expected-work.ts';
 import { withSeeds } from '../../../scenario/derived/seeds.ts';
 import type { ReadCase } from '../read.ts';
 import type { AdviceCandidate, AdviceEffort } from './ranking.ts';
-import { adviseOn, FIRST_SEEDS } from './ranking.ts';
+import { adviseOn } from './ranking.ts';
 import type { Advice, FirstAdvice } from './result.ts';
 
 export interface AdviceOptions extends AdviceEffort {
@@ -27,6 +28,9 @@ export interface AdviceOptions extends AdviceEffort {
   /** The ranking takes many more runs than the remedy. */
   readonly onRemedy?: (first: FirstAdvice) => void;
 }
+
+/** For the waiting time. */
+const LIKELY_SEEDS = 3.5;
 
 /** Explains a case with one replication, without a budget of events. */
 export async function firstAdvice(
@@ -61,16 +65,19 @@ export async function askAdvice(
 ): Promise<Advice> {
   const { name } = given.scenario;
   const changes = standardWhatIfs(given.scenario, profilesByName).length;
-  // About half of the changes help. Without `samplesAlways`, half of the answers sample one pair.
-  const sampled = effort.samplesAlways ? (1 + changes) / 2 : 1;
-  const likelyRuns = (1 + changes) * (effort.seeds ?? FIRST_SEEDS) + sampled * effort.uncertainty;
-  const expectRanking = (): void => study.expect?.(likelyRuns * expectedWork(given.scenario));
-  expectRanking();
-  const { asked } = await decidingCase({ ...given, scenario: withSeeds(given.scenario, 1) }, study);
-  const first = await firstAdvice(asked, study);
+  // About half of the changes help. Without `samplesAlways`, most answers sample one pair.
+  const sampled = effort.samplesAlways ? (1 + changes) / 2 : 1.5;
+  const likelyRuns = (1 + changes) * (effort.seeds ?? LIKELY_SEEDS) + sampled * effort.uncertainty;
+  const before = followedBy(study, likelyRuns * expectedWork(given.scenario));
+  before.expect?.(expectedWork(given.scenario));
+  const { asked } = await decidingCase(
+    { ...given, scenario: withSeeds(given.scenario, 1) },
+    before,
+  );
+  const first = await firstAdvice(asked, before);
   onRemedy?.(first);
-  expectRanking();
   const { scenario } = asked;
+  study.expect?.(likelyRuns * expectedWork(scenario));
   const possible: AdviceCandidate[] = [];
   const impossible: Advice['impossible'][number][] = [];
   for (const change of changesOf(scenario, first.diagnosis)) {

@@ -29,6 +29,7 @@ import {
   withEnoughSeeds,
 } from '../../../assess/seeds.ts';
 import type { Study } from '../../../assess/study.ts';
+import { expectedWork } from '../../../run/expected-work.ts';
 import type { RunResult } from '../../../run/result.ts';
 import { withSeeds } from '../../../scenario/derived/seeds.ts';
 import type { Advice } from './result.ts';
@@ -48,7 +49,7 @@ export interface AdviceEffort {
 }
 
 /** Fewer seeds give no useful interval. */
-export const FIRST_SEEDS = 3;
+const FIRST_SEEDS = 3;
 
 /** Runs of the scenario as it is, and with each change, at every sample of the constants. */
 interface Sampled {
@@ -65,6 +66,7 @@ async function sampleRuns(
 ): Promise<Sampled> {
   const scenarios = [scenario, ...candidates.map((candidate) => candidate.scenario)];
   const samples = candidates.length === 0 ? [] : constantSamples(scenarios, count);
+  study.expect?.(samples.length * scenarios.length * expectedWork(scenario));
   const runs = await runUnderConstants(scenarios, samples, 'sampling model constants', study);
   const ofScenario = (i: number) => runs.map((sample) => sample[i]);
   const after = candidates.map(({ change }, i) => [change, ofScenario(i + 1)] as const);

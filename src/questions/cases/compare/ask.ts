@@ -1,5 +1,6 @@
 /** Simulates the settings of a comparison with the same seeds, and compares each with the first. */
 
+import { sumAll } from '../../../../engine/core/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
 import type { ScenarioPoint } from '../../../analyze/figures/measured.ts';
 import type { Change } from '../../../analyze/verdicts/judge-sides.ts';
@@ -17,6 +18,7 @@ import {
   withEnoughSeeds,
 } from '../../../assess/seeds.ts';
 import type { Study } from '../../../assess/study.ts';
+import { expectedWork } from '../../../run/expected-work.ts';
 import { SKEW_NAME } from '../../../scenario/short-names/faults.ts';
 import type { ResultPoint, ResultSet } from '../../../store/result-set.ts';
 import type { AskedSide } from '../sides.ts';
@@ -171,8 +173,12 @@ export async function compareSettings(
     ({ sets, parts, findings }) => {
       const isDecided =
         parts.every((one) => hasEnoughPairs(sets, one)) && sets.slice(1).every(hasVerdicts);
-      if (!isDecided) onOpen?.(findings);
-      return isDecided;
+      if (isDecided) return true;
+      onOpen?.(findings);
+      // A comparison that is still open usually takes all its seeds.
+      const left = scenarios[0].replications - sets[0].points[0].runs.length;
+      study.expect?.(left * sumAll(scenarios.map((one) => expectedWork(one))));
+      return false;
     },
   );
   if (!options.isSimulated) return compared;

@@ -8,7 +8,7 @@ import type { Scenario } from '../../../../spec/scenario/index.ts';
 import { nodeCount } from '../../../analyze/cluster/node-count.ts';
 import type { Axes } from '../../../analyze/figures/measured.ts';
 import { measureOnce } from '../../../assess/judge.ts';
-import { workOfDrills } from '../../../assess/outlook.ts';
+import { followedBy, workOfDrills } from '../../../assess/outlook.ts';
 import type { Study } from '../../../assess/study.ts';
 import { expectedWork } from '../../../run/expected-work.ts';
 import { MODEL_REVISION, VERSION } from '../../../run/version.ts';
@@ -61,7 +61,7 @@ export interface CapacityOptions extends PlannerOptions {
   readonly onTried?: (point: Tried) => void;
 }
 
-const LIKELY_RUNS = { searched: 18, estimated: 3 } as const;
+const LIKELY_RUNS = { searched: 13, estimated: 4, ladder: 7 } as const;
 
 /** A provider's limits are counts and sizes, so two short runs at full size can stand in. */
 async function measuredModel(question: Question, options: PlannerOptions): Promise<ScaleModel> {
@@ -136,15 +136,18 @@ async function search(
   const { path, range, also, isClockError } = question;
   const { study } = options;
   const estimate = isDecline(found) ? undefined : found;
-  study.expect?.(workOfSearch(question, estimate, options));
-  const searched = await searchLimit(question, options, estimate?.hint);
+  const ofRun = expectedWork(question.scenarioAt(range.low));
+  const ofLadder = question.isStorage ? LIKELY_RUNS.ladder * ofRun : 0;
+  const beforeLadder = { ...options, study: followedBy(study, ofLadder) };
+  study.expect?.(workOfSearch(question, estimate, options) + ofLadder);
+  const searched = await searchLimit(question, beforeLadder, estimate?.hint);
   const second = also === '' ? {} : Object.fromEntries([also.split(/=(.*)/s)]);
   for (const [value, { scenario }] of searched.judged)
     options.onTried?.({ axes: { ...second, [path]: valueText(range, value) }, scenario });
   const corrected = searched.atGood ? estimate?.correctedBy(demandOf(searched.atGood)) : estimate;
   const interval = await intervalOf(question, searched, corrected, study);
   const start = plannedValue(question, supply, searched, corrected);
-  const planned = start && (await confirmedPlan(question, start, options));
+  const planned = start && (await confirmedPlan(question, start, beforeLadder));
   const hasLadder = !isClockError && needsLadder(question, searched);
   const ladder = hasLadder ? await ladderOf(question, searched, study) : [];
   const value = isClockError ? null : (planned?.value ?? null);
