@@ -15,7 +15,7 @@ import { EVENTS, eventsOf } from './budgets.ts';
 import { longerRun, mayFailLater } from './conditions/longer-run.ts';
 import { RECOVERY_WAIT_S } from './faults/recovery.ts';
 import { type Assessed, pointOf } from './outcome.ts';
-import { workAfterSeeds, workOfSeeds } from './outlook.ts';
+import { workOfCases } from './outlook.ts';
 import { autoSteps, hasEnoughSeeds, withAutoSeeds, withEnoughSeeds } from './seeds.ts';
 import type { Study } from './study.ts';
 
@@ -183,7 +183,7 @@ export async function lastingCase(given: AskedCase, study: Study): Promise<Lasti
     }
     if (longer === asked) break;
     asked = longer;
-    study.expect?.(workOfSeeds([asked.scenario]) + workAfterSeeds([asked.scenario], false));
+    study.expect?.(workOfCases([asked.scenario]));
     found = await withItsSeeds(asked.scenario, study);
   }
   return { asked, found };

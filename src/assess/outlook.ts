@@ -17,8 +17,8 @@ import type { Study } from './study.ts';
 const SEEDS = { byChance: 3, steady: 2.5, large: 1.25 } as const;
 /** One run of more work than this usually decides alone. */
 const LARGE_WORK = 1.5e6;
-/** Runs such as a baseline, or one on slower CPUs. */
-const FURTHER_RUNS = { perCase: 0.75, perAnswer: 0.75 } as const;
+/** A fault often runs again on slower CPUs, and a baseline comes with another profile at times. */
+const FURTHER_RUNS = { afterFault: 0.75, baseline: 1.25 } as const;
 /** The search for a cause and a remedy. */
 export const LIKELY_RERUNS = 3.5;
 
@@ -45,13 +45,17 @@ export function workOfCases(scenarios: readonly Scenario[]): number {
   return workOf(scenarios, (one) => likelySeeds(one) * (1 + conditionsOf(one)));
 }
 
-/** For what follows their seeds. `explains` is false if no cause is tried after a miss. */
-export function workAfterSeeds(scenarios: readonly Scenario[], explains: boolean): number {
+/** For what follows their seeds. `explains`: the cause of a miss is tried. */
+export function workAfterSeeds(
+  scenarios: readonly Scenario[],
+  { explains, hasBaseline }: { readonly explains: boolean; readonly hasBaseline: boolean },
+): number {
   const [first] = scenarios;
   const mayDoHarm = dependsOnChance(first) && likelySeeds(first) <= SEEDS.byChance;
-  const ofAnswer = FURTHER_RUNS.perAnswer + (explains && mayDoHarm ? LIKELY_RERUNS : 0);
+  const ofAnswer =
+    (hasBaseline ? FURTHER_RUNS.baseline : 0) + (explains && mayDoHarm ? LIKELY_RERUNS : 0);
   const ofCase = (one: Scenario): number =>
-    FURTHER_RUNS.perCase + likelySeeds(one) * conditionsOf(one);
+    (dependsOnChance(one) ? FURTHER_RUNS.afterFault : 0) + likelySeeds(one) * conditionsOf(one);
   return workOf(scenarios, ofCase) + ofAnswer * expectedWork(first);
 }
 

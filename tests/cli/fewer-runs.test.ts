@@ -123,6 +123,11 @@ test('the waiting time includes the expected runs, and ignores a slow start', ()
     lastLine(0, 20, () => 1),
     /, 20 s to go/,
   );
+  // A slow step does not stand for the rest: 50 in the 10 s after the first step leave 100.
+  assert.match(
+    lastLine(151, 0, (s) => (s === 3 || s >= 9 ? 1 : 9)),
+    /, 20 s to go/,
+  );
   // 5 steps of 1 and 6 of 10 leave 100, at 10 per second.
   assert.match(
     lastLine(165, 0, (s) => (s < 8 ? 1 : 10)),

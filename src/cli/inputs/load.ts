@@ -1,7 +1,6 @@
 /** Loads the scenario that a command names, and prints its errors with their corrections. */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { Baseline } from '../../assess/other-cases.ts';
 import { noteLongRead } from '../../host/messages.ts';
 import { detect, unusable } from '../../import/formats/detect.ts';
 import { isPasted } from '../../import/formats/pasted-file.ts';
@@ -50,13 +49,15 @@ function baselineOf(
   file: string,
   { points }: AskedCases,
   options: LoadOptions,
-): Baseline | undefined {
+): AskedCases['baseline'] {
   const settings = options.sweep?.axes ?? options.set;
   const without = isBundledCluster(file) ? changeAmong(settings, points[0].scenario.asked) : [];
   if (without.length === 0) return undefined;
   const set = settings.filter((one) => !without.includes(one));
-  const unchanged = parseFile(file, { ...options, set, sweep: undefined }).cases();
-  return unchanged ? { ...unchanged.points[0], without } : undefined;
+  return () => {
+    const unchanged = parseFile(file, { ...options, set, sweep: undefined }).cases();
+    return unchanged ? { ...unchanged.points[0], without } : undefined;
+  };
 }
 
 function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
@@ -70,7 +71,7 @@ function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
     parseFile(file, alone).scenario?.changedSettings;
   const asked = parsed.cases();
   if (asked !== null) {
-    const baseline = (): Baseline | undefined => baselineOf(file, asked, { ...options, source });
+    const baseline = baselineOf(file, asked, { ...options, source });
     const isTooLarge = options.benchmarks?.isTooLarge(file);
     const profiles = profilesOf(source.files);
     return { ...asked, ...source, givenSettings, baseline, isTooLarge, profiles };

@@ -60,7 +60,10 @@ export class ProgressDisplay {
     if (done > 0) this.#note(now);
     if (nowMs < this.#nextMs) return;
     const [moved, from] = [this.#moved ?? now, this.#recent[0] ?? now];
-    const leftMs = done > from.done ? ((nowMs - from.ms) / (done - from.done)) * (total - done) : 0;
+    const speedSince = (start: Position): number => (done - start.done) / (nowMs - start.ms) || 0;
+    // A slow step, such as a burst, is not the speed of the rest.
+    const speed = Math.max(speedSince(from), speedSince(moved));
+    const leftMs = speed > 0 ? (total - done) / speed : 0;
     if (leftMs >= LONG_MS && nowMs - moved.ms >= WARM_MS) this.#tellLong(leftMs);
     const isKnown = leftMs > 0 && nowMs - moved.ms >= ESTIMATE_AFTER_MS;
     const left = isKnown ? `, ${formatDuration(leftMs)} to go` : '';

@@ -36,7 +36,7 @@ export interface AskedCases<Case extends AskedCase = AskedCase> {
   readonly antithetic?: boolean;
   /** Set for a bundled cluster that even the largest hosts cannot carry. */
   readonly isTooLarge?: boolean;
-  /** Undefined unless the user has changed a bundled cluster. */
+  /** Absent unless the user has changed a bundled cluster. */
   baseline?(): Baseline | undefined;
   /** The changed settings of the file alone; undefined unless it is a valid scenario. */
   givenSettings?(): Scenario['changedSettings'];

@@ -99,9 +99,10 @@ export async function simulateCases(
     return store ? storedRuns(asked, store) : (point) => byPoint[point];
   };
 
+  const further = { explains: options.try !== false, hasBaseline: given.baseline !== undefined };
   const expect = ({ points }: AskedCases, hasSeeds = false): void => {
     const all = points.map(({ scenario }) => scenario);
-    study.expect?.((hasSeeds ? 0 : workOfSeeds(all)) + workAfterSeeds(all, options.try !== false));
+    study.expect?.((hasSeeds ? 0 : workOfSeeds(all)) + workAfterSeeds(all, further));
   };
 
   expect(given);
