@@ -13,6 +13,7 @@ import { noColors } from '../../src/output/colors.ts';
 import { metricLabel, thresholdLimit } from '../../src/output/diagnosis/threshold-label.ts';
 import { markdownText } from '../../src/output/render/markdown.ts';
 import { screenText } from '../../src/output/render/terminal.ts';
+import { narrowed } from '../../src/output/render/wrap.ts';
 import { runAnswer } from '../../src/output/run-answer.ts';
 import { renderText } from '../../src/output/run-text.ts';
 import { S, stallRun, stallScenario } from '../support/run-result.ts';
@@ -132,6 +133,16 @@ test('a long selector wraps in its cell, and no part of it is lost', () => {
   const head = text.replace(/p50 of +p99 of.*|writes +writes|\s/g, '');
   for (const label of labels) assert.ok(head.includes(label), text);
   assert.doesNotMatch(text, /…/);
+});
+
+test('a name in camel case wraps between its words', () => {
+  const heads = ['HighThroughputPodStartupLatency', 'SchedulingThroughput'];
+  const { columns, rows } = narrowed({
+    kind: 'table',
+    columns: [{ head: 'case' }, ...heads.map((head) => ({ head }))],
+    rows: [['x'.repeat(44), '1', '2'].map((text) => ({ text }))],
+  });
+  assert.deepEqual([columns[1].head, rows[0][1].text], ['HighThroughputPodStartup', 'Latency']);
 });
 
 test('control characters in a name do not reach the terminal', () => {

@@ -33,12 +33,14 @@ export function wrapped(text: string, width: number): string[] {
   return out;
 }
 
-/** Wraps a cell. A selector or field path that is too long breaks after its punctuation. */
+/** Wraps a cell. A name that is too long breaks after its punctuation, or else before a capital. */
 function cellLines(text: string, width: number): string[] {
   if (text.length <= width) return [printable(text)];
   return wrapped(text, width).flatMap((line) => {
     const out = [''];
-    const pieces = line.split(/(?<=[,{|/_]|\.(?!\d))/);
+    const pieces = line
+      .split(/(?<=[,{|/_]|\.(?!\d))/)
+      .flatMap((one) => (one.length > width ? one.split(/(?<=[a-z]{2})(?=[A-Z])/) : one));
     for (const piece of pieces.flatMap(
       (one) => one.match(new RegExp(`.{1,${width}}`, 'gu')) ?? [],
     )) {
