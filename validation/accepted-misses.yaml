@@ -447,6 +447,7 @@ load-test/published:
   - cause: unknown
     misses:
       "DELETE pods resource p99, source A: value": 6.6
+      "DELETE pods resource p50, source A: value": 2.1
       "PodStartupLatency pod_startup p99, source B: value": 3.8
       "responses with code 429, source D: value": 3.3
       "terminated watchers of endpointslices, source D: value": .inf

@@ -58,6 +58,7 @@ sweep:
       2 GB at 400 MB/s:
         faults.restore.bumpRevision: 1000000000
         faults.restore.speed: 400MB/s
+        etcd.disk.bandwidth: 400MB/s
         'etcd.preload': { keys: 200000, valueSize: 10KB }
       200 nodes: { faults.restore.bumpRevision: 1000000000, kubernetes.nodeGroups.worker.count: 200 }
       # A snapshot every N minutes, one write per second, and the loss just before the next
@@ -100,7 +101,7 @@ claims:
     verdict: undecided
     condition: >-
       because it depends on database size and restore speed (an input), plus start-up time,
-      which grows with the number of keys
+      in which etcd reads the database from its disk
 
 # The number of ConfigMaps is random (5 per second for 50 s). The other keys are fixed.
 thresholds:

@@ -49,15 +49,20 @@ sweep:
           - { name: disarm, at: 115s, disarm: true }
       # The impact of defragmenting 2 GiB in a healthy cluster.
       defragment a follower:
+        etcd.disk: &fast { fsync: &ssd { lognormal: { p50: 0.5ms, p99: 2ms } }, bandwidth: 2GB/s }
         faults:
           - { name: large, at: 30s, fillQuota: 90%, superseded: true }
           - { name: place, at: 35s, moveLeader: etcd/0 }
           - { name: full, at: 60s, defrag: etcd/1 }
       defragment the leader:
-        faults:
+        etcd.disk: *fast
+        faults: &leader
           - { name: large, at: 30s, fillQuota: 90%, superseded: true }
           - { name: place, at: 35s, moveLeader: etcd/0 }
           - { name: full, at: 60s, defrag: etcd/0 }
+      defragment the leader, slow disk:
+        etcd.disk: { fsync: *ssd, bandwidth: 125MiB/s }
+        faults: *leader
       # Causes, with a quota of 32 or 64 MiB so that it fills quickly.
       fifty ConfigMaps rewritten:
         etcd.extraArgs.quota-backend-bytes: "67108864"
@@ -118,7 +123,8 @@ claims:
     verdict: 'false'
   - name: defrag
     claim: A defragmentation stops the cluster.
-    verdict: 'false'
+    verdict: true only if
+    condition: it outlasts the 10 s in which the controllers must renew their leases
 
 thresholds:
   # A Deployment is requested every 2 s. These are the ones that get created.
@@ -142,6 +148,7 @@ thresholds:
       case:
         - defragment a follower
         - defragment the leader
+        - defragment the leader, slow disk
         - events in an etcd of their own
         - disk full
         - disk of one member full
@@ -216,8 +223,18 @@ thresholds:
   - metric: wavetank_kubelet_lease_failures_total
     expect: count < 30
     claim: defrag
-    shows: failed node heartbeats while 1.9 GB are defragmented
+    shows: failed node heartbeats while 1.9 GB are defragmented on a disk of 2 GB/s
     where: { case: [defragment a follower, defragment the leader] }
+  - metric: etcd_disk_backend_defrag_duration_seconds
+    expect: max < 10s
+    claim: defrag
+    shows: time for which the member is blocked on that disk
+    where: { case: [defragment a follower, defragment the leader] }
+  - metric: etcd_disk_backend_defrag_duration_seconds
+    expect: max > 10s
+    claim: defrag
+    shows: time for which the member is blocked on a disk of 125 MiB/s
+    where: { case: 'defragment the leader, slow disk' }
 
 quick:
   set: { horizon: 90s, kubernetes.nodeGroups.worker.count: 2, kubernetes.objects.base.copies: 1 }
