@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { casesOf, drillsOf } from '../../src/analyze/drills/drills.ts';
 import { uncheckedFacts } from '../../src/analyze/drills/real-runs.ts';
 import { runDrill } from '../../src/assess/faults/drill.ts';
+import { workOfDrills } from '../../src/assess/outlook.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { readScenario } from '../../src/questions/library.ts';
 import { reviewDrills } from '../../src/questions/review/drills.ts';
@@ -190,6 +191,27 @@ test('a drill that makes the scenario invalid is not run, and keeps its settings
     Array(4).fill('invalid'),
   );
   for (const { set } of drills) assert.equal(readScenario(TEXT, {}, set).faults.length, 1);
+});
+
+test('the waiting time leaves out further attempts once a drill is too costly for them', async () => {
+  const read = (set) => readScenario(TEXT, {}, set);
+  const local = localStudy();
+  const expectedAfterOneDrill = async (eventCount) => {
+    const [announced, labels] = [[], new Set()];
+    const study = {
+      expect: (work) => announced.push(work),
+      async simulate(scenarios, label) {
+        if (labels.add(label).size > 1) throw new Error('second drill');
+        const all = await local.simulate(scenarios, label);
+        return all.map((runs) => runs.map((run) => ({ ...run, eventCount })));
+      },
+    };
+    await assert.rejects(reviewDrills(read([]), { read }, study), /second drill/);
+    return announced.at(-1);
+  };
+  const later = workOfDrills(drillsOf(read([])).slice(1), read([]));
+  assert.equal(await expectedAfterOneDrill(1e7), later);
+  assert.ok((await expectedAfterOneDrill(1e3)) > 3 * later);
 });
 
 test('a replacement of the hosts finishes, and has the same six writers', async () => {

@@ -135,14 +135,20 @@ export async function reviewDrills(
   const drills = drillsOf(own, choices.roll);
   if (own.kubernetes?.provider !== undefined)
     return drills.map((drill) => ({ drill: { ...drill, stops: undefined, obstacle: 'managed' } }));
+  const workOf = (some: readonly Drill[]): number => workOfDrills(some.filter(needsRun), own);
+  const triesAfter = (events: number): boolean => choices.tries ?? events <= EVENTS.remedies;
   const attempts: (Attempt | null)[] = [];
+  let events = 0;
   for (const [i, drill] of drills.entries()) {
-    const beforeLater = followedBy(study, workOfDrills(drills.slice(i + 1).filter(needsRun), own));
-    attempts.push(needsRun(drill) ? await attemptOf(drill, [], choices, beforeLater) : null);
+    const beforeLater = followedBy(study, workOf(drills.slice(i + 1)));
+    const attempt = needsRun(drill) ? await attemptOf(drill, [], choices, beforeLater) : null;
+    attempts.push(attempt);
+    if (attempt === null) continue;
+    events += attempt.run.eventCount;
+    const likelyEvents = (events * workOf(drills)) / workOf(drills.slice(0, i + 1));
+    beforeLater.expect?.(triesAfter(likelyEvents) ? REMEDY_ROUNDS * workOf(drills) : 0);
   }
-  const events = attempts.reduce((sum, one) => sum + (one?.run.eventCount ?? 0), 0);
-  const { tries = events <= EVENTS.remedies } = choices;
-  if (tries) study.expect?.(REMEDY_ROUNDS * workOfDrills(drills.filter(needsRun), own));
+  const tries = triesAfter(events);
   const reviewed: ReviewedDrill[] = [];
   for (const [i, drill] of drills.entries()) {
     const first = attempts[i];
