@@ -1,4 +1,4 @@
-/** Copies the README's pictures from the charts that wavetank writes for the README's examples. */
+/** Copies the pictures of the docs from the charts that wavetank writes for their examples. */
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -30,6 +30,11 @@ const EXAMPLES: readonly Example[] = [
     command: 'sweep examples/benchmarks/kube-burner/config.yml --nodes 10 -s controllerQps=20,10',
     chart: 'stages-pod-start-up.svg',
   },
+  {
+    picture: 'training-restart.svg',
+    command: 'run experiments/training-restart/experiment.yaml',
+    chart: 'restart-stages.svg',
+  },
 ];
 
 const root = findPackageRoot();
@@ -48,7 +53,7 @@ for (const { picture, command, chart } of EXAMPLES) {
   try {
     wavetank([...command.split(' '), '--out', out]);
     // `size` writes its charts itself.
-    if (command.startsWith('sweep')) wavetank(['report', out, '--svg', out]);
+    if (!command.startsWith('size')) wavetank(['report', out, '--svg', out]);
     copyFileSync(join(out, chart), join(root, 'docs/images', picture));
   } finally {
     rmSync(out, { recursive: true });
