@@ -5,7 +5,7 @@ import { casesOf, drillsOf } from '../../src/analyze/drills/drills.ts';
 import { uncheckedFacts } from '../../src/analyze/drills/real-runs.ts';
 import { runDrill } from '../../src/assess/faults/drill.ts';
 import { workOfDrills } from '../../src/assess/outlook.ts';
-import { localStudy } from '../../src/assess/study.ts';
+import { localStudy, type Study } from '../../src/assess/study.ts';
 import { readScenario } from '../../src/questions/library.ts';
 import { reviewDrills } from '../../src/questions/review/drills.ts';
 import type { ReviewResult } from '../../src/questions/review/result.ts';
@@ -194,11 +194,12 @@ test('a drill that makes the scenario invalid is not run, and keeps its settings
 });
 
 test('the waiting time leaves out further attempts once a drill is too costly for them', async () => {
-  const read = (set) => readScenario(TEXT, {}, set);
+  const read = (set: readonly string[]) => readScenario(TEXT, {}, set);
   const local = localStudy();
-  const expectedAfterOneDrill = async (eventCount) => {
-    const [announced, labels] = [[], new Set()];
-    const study = {
+  const expectedAfterOneDrill = async (eventCount: number) => {
+    const announced: number[] = [];
+    const labels = new Set();
+    const study: Study = {
       expect: (work) => announced.push(work),
       async simulate(scenarios, label) {
         if (labels.add(label).size > 1) throw new Error('second drill');
@@ -207,7 +208,7 @@ test('the waiting time leaves out further attempts once a drill is too costly fo
       },
     };
     await assert.rejects(reviewDrills(read([]), { read }, study), /second drill/);
-    return announced.at(-1);
+    return announced.at(-1)!;
   };
   const later = workOfDrills(drillsOf(read([])).slice(1), read([]));
   assert.equal(await expectedAfterOneDrill(1e7), later);

@@ -9,6 +9,7 @@ import type { HealthSignal } from '../../src/analyze/runs/health-signal.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import type { Headroom } from '../../src/analyze/verdicts/headroom.ts';
 import type { ThresholdResult } from '../../src/analyze/verdicts/thresholds.ts';
+import { span } from '../../src/output/answer.ts';
 import { noColors } from '../../src/output/colors.ts';
 import { metricLabel, thresholdLimit } from '../../src/output/diagnosis/threshold-label.ts';
 import { markdownText } from '../../src/output/render/markdown.ts';
@@ -136,11 +137,11 @@ test('a long selector wraps in its cell, and no part of it is lost', () => {
 });
 
 test('a name in camel case wraps between its words', () => {
-  const heads = ['HighThroughputPodStartupLatency', 'SchedulingThroughput'];
+  const heads = ['case', 'HighThroughputPodStartupLatency', 'SchedulingThroughput'];
   const { columns, rows } = narrowed({
     kind: 'table',
-    columns: [{ head: 'case' }, ...heads.map((head) => ({ head }))],
-    rows: [['x'.repeat(44), '1', '2'].map((text) => ({ text }))],
+    columns: heads.map((head) => ({ head, align: 'left' })),
+    rows: [['x'.repeat(44), '1', '2'].map((text) => span(text))],
   });
   assert.deepEqual([columns[1].head, rows[0][1].text], ['HighThroughputPodStartup', 'Latency']);
 });
