@@ -34,17 +34,21 @@ const table = (heads: readonly string[], rows: readonly string[][]): string =>
 export function notesPage(): string[] {
   return [
     '# Notes',
-    'A note is what you should know besides the verdict and its cause. Those that could change the\n' +
-      'outcome are under `Assumed`, and `--details` has all in full.',
-    'What holds for [every run](../guide/limitations.md#true-of-every-run) is no note.',
+    'A note qualifies an answer. Those that could change the outcome are under `Assumed`, and\n' +
+      '`--details` has all. What holds for [every run](../guide/limitations.md#true-of-every-run) is no\n' +
+      'note.',
     '## Codes',
-    "A code's *reach* says [when its note is on the screen](#reach).",
+    "A code's *reach* says [when its note is on the screen](#reach). It is `always`, unless another\n" +
+      'follows the code.',
     ...[...Map.groupBy(Object.entries<NoteKind>(NOTE_CODES), ([, { scope }]) => scope)].flatMap(
       ([scope, codes]) => [
         `### Scope ${code(scope)}`,
         table(
-          ['code', 'reach', 'meaning'],
-          codes.map(([name, { reach, meaning }]) => [code(name), reach, meaning]),
+          ['code', 'meaning'],
+          codes.map(([name, { reach, meaning }]) => [
+            reach === 'always' ? code(name) : `${code(name)} (${reach})`,
+            meaning,
+          ]),
         ),
       ],
     ),

@@ -19,6 +19,7 @@ import { markdownTable } from '../src/report/render/markdown.ts';
 import type { CitedSource } from '../src/scenario/hardware/source.ts';
 
 const CLUSTER = { version: '1.35', nodes: 1000 };
+const GIB_PER_CORE = [2, 4, 8];
 const CLOUDS = { aws: 'AWS', gcp: 'Google Cloud', azure: 'Azure' };
 
 const table = (heads: readonly string[], rows: readonly string[][]): string =>
@@ -26,7 +27,10 @@ const table = (heads: readonly string[], rows: readonly string[][]): string =>
 const count = (value: number): string => value.toLocaleString('en-US');
 const bullets = (lines: readonly string[]): string =>
   [...new Set(lines)].map((line) => `- ${line}`).join('\n');
-const cited = ({ title, url, readOn }: CitedSource): string => `[${title}](${url}), ${readOn}`;
+/** The page states this day once, and any other beside its source. */
+const USUAL_DAY = '2026-12-30';
+const cited = ({ title, url, readOn }: CitedSource): string =>
+  `[${title}](${url})${readOn === USUAL_DAY ? '' : `, ${readOn}`}`;
 
 function valueText({ value, unit }: PublishedLimit): string {
   if (value === null) return 'unknown';
@@ -38,10 +42,7 @@ function managedSection(provider: ManagedProvider): string[] {
   const tiers = tiersOf(provider, CLUSTER);
   const limits = tiers.flatMap((tier) => tier.limits);
   const urls = [...new Set(limits.map(({ source }) => source.url))];
-  const cell = (limit: PublishedLimit | undefined): string => {
-    if (limit === undefined) return '–';
-    return `${valueText(limit)}${limit.isAdvice ? ' advised' : ''}`;
-  };
+  const cell = (limit: PublishedLimit | undefined): string => (limit ? valueText(limit) : '–');
   const sourceNumbers = (label: string): string => {
     const known = limits.filter((limit) => limit.label === label && limit.value !== null);
     return [...new Set(known.map(({ source }) => urls.indexOf(source.url) + 1))].join(', ');
@@ -50,24 +51,32 @@ function managedSection(provider: ManagedProvider): string[] {
   const isUnknown = (label: string): boolean =>
     limits.every((limit) => limit.label !== label || limit.value === null);
   const unknown = labels.filter(isUnknown);
-  const rows = labels
-    .filter((label) => !isUnknown(label))
-    .map((label) => [
-      label,
-      ...tiers.map((tier) => cell(tier.limits.find((limit) => limit.label === label))),
-      sourceNumbers(label),
-    ]);
+  const known = labels.filter((label) => !isUnknown(label));
+  const cellsOf = (label: string): string[] =>
+    tiers.map((tier) => cell(tier.limits.find((limit) => limit.label === label)));
+  const rows = known.map((label) => [
+    limits.some((limit) => limit.label === label && limit.isAdvice) ? `${label} (advised)` : label,
+    ...cellsOf(label),
+    sourceNumbers(label),
+  ]);
   const notes = [...new Set(tiers.flatMap(({ note }) => note ?? []))].map((note) => {
     const names = tiers.filter((tier) => tier.note === note).map(({ name }) => name);
-    return `${names.join(', ')}: ${note}`;
+    return `${names.length > 2 ? `${names[0]} to ${names.at(-1)}` : names.join(', ')}: ${note}`;
   });
-  const conditions = limits.flatMap((limit) =>
-    limit.condition === undefined ? [] : `${limit.label}, ${valueText(limit)}: ${limit.condition}.`,
-  );
-  const advice = limits.flatMap((limit) => {
-    if (limit.advice === undefined) return [];
-    const { value, risk } = limit.advice;
-    return `${limit.label}: at most ${valueText({ ...limit, value })} advised${risk ? `; ${risk}` : ''}.`;
+  const remarks = known.flatMap((label) => {
+    const own = limits.filter((limit) => limit.label === label && limit.value !== null);
+    const texts = own.flatMap((limit) => {
+      const { condition, advice, isAdvice } = limit;
+      const isCommon = own.every((one) => one.condition === condition);
+      const advised =
+        advice && !isAdvice && `at most ${valueText({ ...limit, value: advice.value })} advised`;
+      return [
+        condition && (isCommon ? condition : `${valueText(limit)} ${condition}`),
+        advised,
+        advice?.risk && `risk above it: ${advice.risk}`,
+      ].filter((text) => typeof text === 'string');
+    });
+    return texts.length === 0 ? [] : `${label}: ${[...new Set(texts)].join('; ')}.`;
   });
   const sources = [...new Set(limits.map(({ source }) => cited(source)))];
   return [
@@ -76,11 +85,10 @@ function managedSection(provider: ManagedProvider): string[] {
     bullets([
       ...(unknown.length === 0 ? [] : [`Unknown for every tier: ${unknown.join(', ')}.`]),
       ...notes,
-      ...conditions,
-      ...advice,
+      ...remarks,
       `Beyond the last tier: ${BEYOND_TIERS[provider]}`,
     ]),
-    'Sources, with the day of reading:',
+    'Sources:',
     sources.map((source, i) => `${i + 1}. ${source}`).join('\n'),
   ];
 }
@@ -101,9 +109,15 @@ function cloudSection(provider: CloudProvider): string[] {
   const instances = instancesOf(provider);
   const rows = [...new Set(instances.map(({ cores }) => cores))].map((cores) => {
     const sizes = instances.filter((instance) => instance.cores === cores);
+    const isUsual = (memoryGiB: number, i: number): boolean =>
+      sizes.length === GIB_PER_CORE.length && memoryGiB === cores * GIB_PER_CORE[i];
     return [
       `${cores}`,
-      sizes.map(({ name, memoryGiB }) => `${name} (${count(memoryGiB)})`).join(', '),
+      sizes
+        .map(({ name, memoryGiB }, i) =>
+          isUsual(memoryGiB, i) ? name : `${name} (${count(memoryGiB)})`,
+        )
+        .join(', '),
       count(Math.min(...sizes.map(({ diskIops }) => diskIops))),
       count(
         Math.floor(Math.min(...sizes.map(({ diskBytesPerSecond }) => diskBytesPerSecond)) / 1e6),
@@ -114,7 +128,7 @@ function cloudSection(provider: CloudProvider): string[] {
   return [
     `### ${CLOUDS[provider]}`,
     table(['vCPUs', 'instance types (GiB)', 'disk IOPS', 'disk MB/s'], rows),
-    'Sources, with the day of reading:',
+    'Sources:',
     bullets([...sources, VOLUME_TYPES[provider].source].map(cited)),
   ];
 }
@@ -122,23 +136,22 @@ function cloudSection(provider: CloudProvider): string[] {
 export function providersPage(): string[] {
   return [
     '# Providers',
-    '`size` and `capacity` use these tables with `--provider`. Providers change their figures, and\n' +
-      'some pages were read as stored copies or quotations, which are older than the day of reading.\n' +
-      'Check a source before you order.',
+    `\`size\` and \`capacity\` use these tables with \`--provider\`. A source without a date was read on\n${USUAL_DAY}, ` +
+      'some as older copies or quotations. Providers change their figures, so check before you\norder.',
     '## Managed control planes',
     `The tables are for Kubernetes ${CLUSTER.version}; older versions have fewer tiers. "Unknown" means that the\n` +
       'sources give no figure, not that there is no limit. GB and MB are taken as powers of ten.',
-    '`wavetank import` recognizes the provider and writes `kubernetes.provider`, the default of\n' +
-      '`--provider`. It uses the versions of the API server and the kubelets, and node labels. A cluster\n' +
-      'with control-plane nodes or a kube-apiserver pod is never taken as managed. Providers do not publish\n' +
+    '`import` sets `kubernetes.provider` by the versions of the API server and the kubelets, and by\n' +
+      'node labels, unless it sees control-plane nodes or a kube-apiserver pod. Providers do not publish\n' +
       'their hosts, so `run` simulates those of the scenario, and says so.',
     ...MANAGED_PROVIDERS.flatMap(managedSection),
     '## Instances and disks',
     'Each cloud has one volume type here. Its fsync latency is a [disk profile](disk-profiles.md).',
     table(['volume', 'GiB', 'IOPS', 'throughput', 'profile'], CLOUD_PROVIDERS.map(volumeRow)),
     ...CLOUD_PROVIDERS.flatMap((provider) => VOLUME_TYPES[provider].note ?? []),
-    'The instance types have about 2, 4 and 8 GiB per vCPU. Their disk figures are sustained rates for\n' +
-      'all volumes together. The clouds have newer and larger types too.',
+    'The three instance types of a row have 2, 4 and 8 GiB per vCPU, unless their GiB follow them.\n' +
+      'Their disk figures are sustained rates for all volumes together. The clouds have newer and larger\n' +
+      'types too.',
     ...CLOUD_PROVIDERS.flatMap(cloudSection),
     '## Prices',
     '[A plan](plans.md#cost) uses on-demand list prices for Linux, for 730 hours per month. They are\n' +
@@ -148,7 +161,7 @@ export function providersPage(): string[] {
     table(
       ['prices', 'date', 'source'],
       Object.values(LIST_PRICES).map(({ source }) => [
-        source.name,
+        source.name.replace(' list prices', ''),
         source.date ?? '',
         (source.urls ?? [])
           .map((url) => `[${url.split('/').slice(3, 5).join('/')}](${url})`)

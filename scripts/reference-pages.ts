@@ -52,12 +52,37 @@ function optionsOf(command: Command): OptionRow[] {
     .map((item) => ({ long: item.long ?? '', flags: item.flags, text: meaning(command, item) }));
 }
 
-const isSame = (a: OptionRow, b: OptionRow): boolean => a.flags === b.flags && a.text === b.text;
+const EXPORT_KINDS = 'report, svg, png, csv, parquet, openmetrics, perfetto';
+
+/** Splits an option's text into its wording and the values that differ between commands. */
+function partsOf({ text }: OptionRow): { wording: string; values: string } {
+  const format = /^(output format) \((.*), default: `text`\)$/.exec(text);
+  if (format) {
+    const others = format[2].split(', ').filter((name) => !['`text`', '`json`'].includes(name));
+    return {
+      wording: `${format[1]}: \`text\` (default) or \`json\``,
+      values: others.length === 0 ? '' : `also ${others.join(', ')}`,
+    };
+  }
+  const place =
+    /^result directory \(default: (.*)\), or an extra export as \S+: (.*) \(repeatable\)$/.exec(
+      text,
+    );
+  if (place === null) return { wording: text, values: '' };
+  const kinds = place[2] === EXPORT_KINDS ? '' : `; only ${place[2]}`;
+  return {
+    wording: `result directory, or an extra export as KIND[=PATH]: ${EXPORT_KINDS} (repeatable)`,
+    values: `default ${place[1]}${kinds}`,
+  };
+}
+
+const keyOf = (option: OptionRow): string => `${option.flags} ${partsOf(option).wording}`;
 
 /** Of each flag, the form that the most commands have, if several have it. */
 function sharedOptions(): OptionRow[] {
   const all = commands.flatMap(optionsOf);
-  const uses = (option: OptionRow): number => all.filter((one) => isSame(one, option)).length;
+  const uses = (option: OptionRow): number =>
+    all.filter((one) => keyOf(one) === keyOf(option)).length;
   return [...Map.groupBy(all, ({ long }) => long).values()]
     .map((forms) => forms.toSorted((a, b) => uses(b) - uses(a))[0])
     .filter((option) => uses(option) > 1);
@@ -65,51 +90,94 @@ function sharedOptions(): OptionRow[] {
 
 const SHARED_OPTIONS = sharedOptions();
 
-const optionRow = ({ flags, text }: OptionRow): string[] => [code(flags), text];
+/** A command that takes all the options of a set names only the set. */
+const OPTION_SETS: Readonly<Record<string, readonly string[]>> = {
+  simulation: ['--set', '--seed', '--jobs', '--executor', '--fidelity'],
+  benchmark: ['--user-data', '--allow-missing', '--testoverrides', '--allow-skipped'],
+  Prometheus: ['--last', '--from', '--to', '--step', '--token-file', '--tenant'],
+  rendering: ['--exclude', '--fetch-charts', '--chart-cache', '--render-timeout'],
+};
+
+function sharedSentence(options: readonly OptionRow[]): string {
+  const longs = options.map(({ long }) => long);
+  const sets = Object.entries(OPTION_SETS).filter(([, set]) =>
+    set.every((long) => longs.includes(long)),
+  );
+  const singles = options
+    .filter(({ long }) => !sets.some(([, set]) => set.includes(long)))
+    .map((option) => {
+      const { values } = partsOf(option);
+      return values === '' ? code(option.long) : `${code(option.long)} (${values})`;
+    });
+  const names = [...sets.map(([name]) => `*${name}*`), ...singles];
+  return `[Shared options](#shared-options): ${names.join(', ')}.`;
+}
 
 function commandSection(command: Command): string {
   const name = command.name();
   const isShared = (option: OptionRow): boolean =>
-    SHARED_OPTIONS.some((one) => isSame(one, option));
+    SHARED_OPTIONS.some((one) => keyOf(one) === keyOf(option));
   const options = optionsOf(command);
-  const shared = options.filter(isShared).map(({ long }) => code(long));
-  const rows = [
-    ...command.registeredArguments.map((item) => [code(item.name()), meaning(command, item)]),
-    ...options.filter((option) => !isShared(option)).map(optionRow),
-  ];
+  const shared = options.filter(isShared);
+  const rows = options
+    .filter((option) => !isShared(option))
+    .map(({ flags, text }) => [code(flags), text]);
+  const usage = `wavetank ${name} ${command.usage().replace('[options]', '')}`;
   return [
     `## ${name}`,
-    code(`wavetank ${name} ${command.usage().replace('[options]', '')}`.replace(/ +/g, ' ').trim()),
-    ...(rows.length === 0 ? [] : [table(['argument', 'meaning'], rows)]),
-    ...(shared.length === 0 ? [] : [`[Shared options](#shared-options): ${shared.join(', ')}.`]),
+    `${command.summary()}: ${code(usage.replace(/ +/g, ' ').trim())}`,
+    ...command.registeredArguments.map(
+      (item) => `${code(item.name())}: ${meaning(command, item)}.`,
+    ),
+    ...(rows.length === 0 ? [] : [table(['option', 'meaning'], rows)]),
+    ...(shared.length === 0 ? [] : [sharedSentence(shared)]),
   ].join('\n\n');
 }
 
 function commandsPage(): string[] {
   return [
     '# Commands',
-    '`wavetank COMMAND --help` also describes what a command does, and has examples.',
-    table(
-      ['command', 'purpose'],
-      commands.map((command) => [`[${command.name()}](#${command.name()})`, command.summary()]),
-    ),
+    '`wavetank COMMAND --help` has a longer description, and examples.',
+    commands.map((command) => `[${command.name()}](#${command.name()})`).join(', '),
     '## Exit codes',
     table(
       ['code', 'meaning'],
       EXIT_TEXT.map((exit) => [String(exit.code), exit.text]),
     ),
     '## Shared options',
-    'Each command names those that it takes.',
-    table(['option', 'meaning'], SHARED_OPTIONS.map(optionRow)),
+    table(
+      ['option', 'meaning'],
+      SHARED_OPTIONS.map((option) => [code(option.flags), partsOf(option).wording]),
+    ),
+    'Each command names those that it takes, or one of these sets:',
+    Object.entries(OPTION_SETS)
+      .map(([name, set]) => `- *${name}*: ${set.map(code).join(', ')}`)
+      .join('\n'),
     ...commands.map(commandSection),
   ];
+}
+
+const codeSet = (numbers: string): Set<string> =>
+  new Set(numbers.split(' ').map((number) => `WT${number}`));
+
+/** The text of these errors only repeats their title. */
+const TITLE_SUFFICES = codeSet(
+  '1003 1007 1008 1011 1013 1102 1111 1401 1402 1403 1502 1604 1605 2104',
+);
+/** The text of these needs their title as its subject. That of the others stands alone. */
+const NEEDS_TITLE = codeSet('1104 1204 1301 1303 1304 1501 2005 2201');
+
+function errorText(name: string, { title, text }: CodeEntry): string {
+  const sentence = `${title[0].toUpperCase()}${title.slice(1)}.`;
+  if (TITLE_SUFFICES.has(name)) return sentence;
+  return NEEDS_TITLE.has(name) ? `${sentence} ${text}` : text;
 }
 
 function errorsPage(): string[] {
   const tableOf = (codes: Readonly<Record<string, CodeEntry>>): string =>
     table(
-      ['code', 'error', 'meaning'],
-      Object.entries(codes).map(([name, { title, text }]) => [name, cell(title), cell(text)]),
+      ['code', 'meaning'],
+      Object.entries(codes).map(([name, entry]) => [name, cell(errorText(name, entry))]),
     );
   return [
     '# Scenario errors',

@@ -13,7 +13,11 @@ import { fieldsUsedIn, guideTexts, subfieldsOf } from './guide-fields.ts';
 /** A longer list of choices is left to `wavetank explain`. */
 const CHOICES_MAX = 8;
 /** A group of at most this many fields stands in the table of the only field that holds it. */
-const INLINE_FIELDS_MAX = 5;
+const INLINE_FIELDS_MAX = 10;
+/** Each of these keeps its section: another page links to it, or its text needs its heading. */
+const OWN_SECTION = ['service', 'observed', 'crds', 'benchmark', 'load client', 'agent client'];
+/** These groups repeat the fields of another, and refer to it. */
+const COPIES = ['base', 'times'];
 /** A group refers to an earlier one if they have at least this many fields in common. */
 const SHARED_FIELDS_MIN = 5;
 
@@ -54,13 +58,27 @@ function groupPaths(): Map<Group, string> {
 const PATHS = groupPaths();
 const GROUPS = [...PATHS.keys()];
 
-function isInline(group: Group): boolean {
-  const holders = GROUPS.flatMap(({ fields }) => Object.values(fields)).filter(
-    (field) => subfieldsOf(field)?.name === group.name,
+const sharedNames = (a: Group, b: Group): string[] =>
+  Object.keys(a.fields).filter(
+    (name) =>
+      Object.hasOwn(b.fields, name) && b.fields[name].description === a.fields[name].description,
   );
-  // A second sentence, or a rule, needs a section.
-  const hasText = sentencesOf(group.description).length > 1 || rulesOf(group).length > 0;
-  return holders.length === 1 && Object.keys(group.fields).length <= INLINE_FIELDS_MAX && !hasText;
+
+/** The groups that refer to another, or that another refers to. They need a section. */
+const SHARING = new Set(
+  GROUPS.filter((group) =>
+    GROUPS.some(
+      (other) => other !== group && sharedNames(group, other).length >= SHARED_FIELDS_MIN,
+    ),
+  ).map(({ name }) => name),
+);
+
+function isInline({ name, fields }: Group): boolean {
+  const holders = GROUPS.filter((group) => !COPIES.includes(group.name))
+    .flatMap((group) => Object.values(group.fields))
+    .filter((field) => subfieldsOf(field)?.name === name);
+  if (holders.length !== 1 || [...OWN_SECTION, ...COPIES].includes(name)) return false;
+  return Object.keys(fields).length <= INLINE_FIELDS_MAX && !SHARING.has(name);
 }
 
 function sentencesOf(text: string): string[] {
@@ -123,8 +141,8 @@ function defaultCell(field: Field): string {
 }
 
 function row(name: string, field: Field, meaning: string): string[] {
-  const standard = defaultCell(field);
   const type = typeCell(field);
+  const standard = `\\${defaultOf(field)}` === type ? 'all' : defaultCell(field);
   const words = type.split(', ');
   const isWord = (word: string): boolean => word === defaultOf(field);
   const withDefault = words.some(isWord)
@@ -138,9 +156,11 @@ function rowsOf([name, field]: Entry, isCommon: IsCommon): string[][] {
   const meaning = shortMeaning(field);
   const uses = field.only ?? [];
   const needsUses = uses.length <= USES_MAX && uses.some((use) => !meaning.includes(use));
-  const own = row(name, field, needsUses ? `${codes(uses)}: ${meaning}` : meaning);
+  const text = needsUses ? `${codes(uses)}: ${meaning}` : meaning;
   const group = subfieldsOf(field);
-  if (group === null || !isInline(group)) return [own];
+  if (group === null || !isInline(group)) return [row(name, field, text)];
+  const further = [...sentencesOf(group.description).slice(1), ...rulesOf(group)];
+  const own = row(name, field, [text, ...further].join(' '));
   const inner = Object.entries(group.fields)
     .filter(([subname]) => !isCommon(group, subname))
     .flatMap(([subname, subfield]) => rowsOf([`${name}.${subname}`, subfield], isCommon));
@@ -148,7 +168,14 @@ function rowsOf([name, field]: Entry, isCommon: IsCommon): string[][] {
 }
 
 function fieldTable(entries: readonly Entry[], isCommon: IsCommon): string[] {
-  const rows = entries.flatMap((entry) => rowsOf(entry, isCommon));
+  const all = entries.flatMap((entry) => rowsOf(entry, isCommon));
+  // Fields that several inline groups share, such as their probes, have one row.
+  const keyOf = ([path, type, meaning]: string[]): string =>
+    meaning.split(' ').length > 3 ? `${path.split('.').at(-1)} ${type} ${meaning}` : path;
+  const rows = [...Map.groupBy(all, keyOf).values()].map((same) => [
+    same.map(([path]) => path).join(', '),
+    ...same[0].slice(1),
+  ]);
   return rows.length === 0 ? [] : [table(HEADS, rows)];
 }
 
@@ -240,20 +267,22 @@ function fieldsAt(paths: ReadonlySet<string>, group: Group, above = ''): PlacedF
   });
 }
 
-const expressions =
-  '## Expressions\n\nAn expectation is an aggregate, an operator and a value: `p99 < 50ms`, ' +
-  '`availability > 99.5%`,\n`count == 0`, `rate >= 900/s`. Aggregates: `p50`, `p99.9` and ' +
-  'every other quantile,\n`mean`, `max`, `min`, `sum`, `rate`, `count`, `availability`. ' +
-  'Operators: ' +
-  '`<`, `<=`,\n`>`, `>=`, `==`, `!=`.\n\nA metric is a name with labels in Prometheus ' +
-  'syntax: `wavetank_client_requests{op="put"}`.\n\n| window | from | to |\n|---|---|---|\n| ' +
-  '`all` | end of the warm-up | horizon |\n| `before(fault)` | end of the warm-up | start of ' +
-  'the fault |\n| `during(fault)` | start of the fault | end of the fault |\n| ' +
-  '`after(fault)` | end of the fault, or its start if it never ends | horizon |\n| ' +
-  '`10s..40s`, `10s..` | the first time | the second time, or the horizon |\n\nAn offset ' +
-  'moves the edge at the fault: `after(stall)+10s` starts ten seconds after the\nstall ends, ' +
-  'and `before(stall)-1s` ends one second before it starts. A repeating fault lasts ' +
-  'from\nits first start to its last end.';
+const expressions = `## Expressions
+
+An expectation is a statistic, an operator and a value, as in \`rate >= 900/s\`. The field
+\`thresholds.expect\` above lists them, and any quantile works. A metric is a name with labels in
+Prometheus syntax: \`wavetank_client_requests{op="put"}\`.
+
+| window | from | to |
+|---|---|---|
+| \`all\` | end of the warm-up | horizon |
+| \`before(fault)\` | end of the warm-up | start of the fault |
+| \`during(fault)\` | start of the fault | its end |
+| \`after(fault)\` | end of the fault, or its start if it never ends | horizon |
+| \`10s..40s\`, \`10s..\` | the first time | the second, or the horizon |
+
+An offset moves the edge at the fault: \`after(stall)+10s\`, \`before(stall)-1s\`. A repeating fault
+lasts from its first start to its last end.`;
 
 const paths =
   '## Paths\n\n`-s PATH=VALUE`, sweep axes and `wavetank explain PATH` use the same dotted ' +
@@ -311,16 +340,15 @@ export function scenarioPage(): string[] {
   const isCommon: IsCommon = (group, name) => indexOf(group, name) >= 0;
   return [
     '# Scenario files',
-    'This page has the type, default and meaning of every field. `wavetank explain PATH` adds the full\n' +
-      "description, the range, an example, the conditions of an effect and the real component's flag.\n" +
-      '`wavetank schema` prints the JSON Schema for editors.',
+    'This page has every field. `wavetank explain PATH` adds the full description, the range, an\n' +
+      "example, the conditions of an effect and the real component's flag. `wavetank schema` prints the\n" +
+      'JSON Schema for editors.',
     '[Common fields](#common-fields) · [values](#values) · [paths](#paths) ·\n' +
       '[expressions](#expressions) · [etcd](#etcd) · [Kubernetes](#kubernetes) · [loads](#load) ·\n' +
       '[faults](#fault) · [experiments](#experiment) · [etcd flags](#etcd-flags)',
     '## Common fields',
-    'The README and the guides use these fields. [Short names](short-names.md#short-names), such as\n' +
-      '`-s disk=gp3`, set the most frequent ones without a file. The paths here leave out\n' +
-      '[the names of list items](#paths).',
+    'The guides use these fields, and [short names](short-names.md#short-names) set the most\n' +
+      'frequent ones. The paths leave out [the names of list items](#paths).',
     table(
       HEADS,
       leading.map(({ path, group: { fields }, name }) =>
