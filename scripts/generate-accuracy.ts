@@ -14,13 +14,11 @@ import { causeTable } from './accuracy/misses.ts';
 import { growthTable, planTable, transferTable } from './accuracy/plans.ts';
 import { questionTable, unscoredTable } from './accuracy/questions.ts';
 import { rangesJson } from './accuracy/ranges.ts';
-import { rangeTable, recentTable, sourceTable, summaryTable } from './accuracy/tables.ts';
+import { rangeTable, sourceTable, summaryTable } from './accuracy/tables.ts';
 import { withPart } from './page-part.ts';
 
 const WRITER = 'scripts/generate-accuracy.ts';
 const PART = new RegExp(`<!-- (.*): written by ${WRITER} -->`, 'g');
-/** The first model revision after the last release. */
-const RECENT_REVISION = 43;
 
 function byFigure(ledger: readonly Pair[], sources: RegExp): string[] {
   const own = ledger.filter(({ source }) => sources.test(source));
@@ -54,7 +52,6 @@ export function accuracyPages(root: string, ledger = readLedger()): Map<string, 
     unscored: unscoredTable(),
     'measured range': measuredRangeTable(),
     ranges: rangeTable(ledger),
-    'recent ranges': recentTable(ledger, RECENT_REVISION),
     'causes of misses': causeTable(ledger),
     fleet: byFigure(ledger, /^fleet\//),
     plans: planTable(ledger),

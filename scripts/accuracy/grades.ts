@@ -63,5 +63,5 @@ export function measuredRangeTable(): string[] {
     rangeText(one),
     one.advice,
   ]);
-  return markdownTable(['quantity', 'measured', 'outside that range'], rows);
+  return markdownTable(['quantity', 'bound', 'outside that range'], rows);
 }

@@ -11,6 +11,8 @@ const range = (quantity: keyof typeof MEASURED_RANGE): string =>
 
 export interface Limitation {
   readonly question: string;
+  /** The name of its row among the scores. */
+  readonly topic: string;
   /** The heading of its evidence in docs/accuracy.md, as an anchor. */
   readonly section: string;
   readonly bias: Bias;
@@ -20,34 +22,38 @@ export interface Limitation {
 }
 
 export interface Unscored
-  extends Pick<Limitation, 'question' | 'section' | 'measured' | 'outside'> {
+  extends Pick<Limitation, 'question' | 'topic' | 'section' | 'measured' | 'outside'> {
   readonly known: string;
 }
 
 export const LIMITATIONS = {
   disk: {
     question: 'How slow may the disk be?',
+    topic: 'slow disks',
     section: 'slow-disks-and-distant-members',
     bias: 'optimistic',
-    measured: `a median fsync ${range('fsync')}; no NFS`,
+    measured: 'fsyncs up to 215 ms; no NFS',
     outside: 'use the value after "Plan for", which has a margin',
   },
   link: {
     question: 'How far apart may etcd members be?',
+    topic: 'distant members',
     section: 'slow-disks-and-distant-members',
     bias: 'optimistic',
-    measured: `round trips ${range('memberRtt')}`,
+    measured: 'round trips up to 241 ms',
     outside: 'beyond the measured range, test real members',
   },
   transfer: {
     question: 'How long do lists and snapshots take on a long or lossy link?',
+    topic: 'long or lossy links',
     section: 'long-and-lossy-links',
     bias: 'optimistic',
-    measured: `round trips ${range('clientRtt')}, random loss ${range('loss')}`,
+    measured: `round trips ${range('clientRtt')}, random loss up to 30 %`,
     outside: 'time a large list and a snapshot on the real link',
   },
   clock: {
     question: 'What does a wrong clock break?',
+    topic: 'wrong clocks',
     section: 'clock-skew',
     bias: 'pessimistic',
     measured: 'offsets, steps and drift of etcd and Kubernetes hosts, up to 31 days',
@@ -55,6 +61,7 @@ export const LIMITATIONS = {
   },
   scheduler: {
     question: 'How fast does the scheduler bind pods?',
+    topic: 'scheduling rate',
     section: 'the-scheduler',
     bias: 'unknown',
     measured: '2 cores, and reports of up to 30,000 nodes',
@@ -62,13 +69,15 @@ export const LIMITATIONS = {
   },
   failover: {
     question: 'Does it survive an upgrade or a lost host, and how long is the outage?',
+    topic: 'failovers',
     section: 'replicated-control-planes',
     bias: 'unknown',
     measured: '3 hosts behind HAProxy; no distribution, cloud balancer or DNS',
-    outside: 'count a hang of 10 s as a failure, and rehearse',
+    outside: 'rehearse: a hang of 10 s passes, but can cost leases',
   },
   memory: {
     question: 'How much memory per host, without an import?',
+    topic: 'memory, no import',
     section: 'published-clusters',
     bias: 'optimistic',
     measured: 'mostly API servers, up to 1,000 nodes',
@@ -76,6 +85,7 @@ export const LIMITATIONS = {
   },
   cpu: {
     question: 'How much CPU per host, without an import?',
+    topic: 'CPU, no import',
     section: 'published-clusters',
     bias: 'optimistic',
     measured: 'API servers: use up to 57 nodes, requests up to 250',
@@ -83,6 +93,7 @@ export const LIMITATIONS = {
   },
   growth: {
     question: 'What does an imported cluster need after growth?',
+    topic: 'growth after an import',
     section: 'forecasts-of-real-clusters',
     bias: 'unknown',
     measured: `growth ${range('growth')}, to 150 nodes`,
@@ -90,6 +101,7 @@ export const LIMITATIONS = {
   },
   rate: {
     question: 'What is the highest request rate?',
+    topic: 'highest request rate',
     section: 'a-cluster-with-operators',
     bias: 'optimistic',
     measured: 'an API server with 1 core',
@@ -97,20 +109,23 @@ export const LIMITATIONS = {
   },
   nodes: {
     question: 'Does it hold with thousands of nodes and their pods?',
+    topic: 'thousands of nodes',
     section: 'thousands-of-nodes-on-real-programs',
     bias: 'optimistic',
-    measured: `real control planes on 2 cores, with ${range('nodes')} fake nodes`,
+    measured: `${range('nodes')} fake nodes`,
     outside: 'add the margin of `size`, and load-test large hosts',
   },
   restart: {
     question: 'How soon is the only API server ready after a restart?',
+    topic: 'API server restart',
     section: 'thousands-of-nodes-on-real-programs',
     bias: 'unknown',
-    measured: '180 to 5,000 nodes, 2 cores',
+    measured: '180 to 5,000 nodes',
     outside: 'stay below the nodes that `capacity` plans, or run three servers',
   },
   overload: {
     question: 'Does it recover from an overload?',
+    topic: 'overload',
     section: 'herds-and-retry-storms',
     bias: 'unknown',
     measured: 'an API server with 1 or 2 cores',
@@ -118,13 +133,15 @@ export const LIMITATIONS = {
   },
   benchmark: {
     question: 'What will kube-burner or ClusterLoader2 report?',
+    topic: 'benchmarks',
     section: 'benchmarks-of-the-real-tools',
     bias: 'optimistic',
-    measured: '9 workloads, 2 cores',
+    measured: '9 workloads',
     outside: 'compare two runs, and confirm on a real cluster',
   },
   operator: {
     question: 'How long do operators and training jobs take?',
+    topic: 'operators',
     section: 'operators-jobset-and-kueue',
     bias: 'optimistic',
     measured: '1,000 pods, paced by rate limits',
@@ -132,6 +149,7 @@ export const LIMITATIONS = {
   },
   maintenance: {
     question: 'How long does it take to replace, defragment or restore etcd members?',
+    topic: 'etcd maintenance',
     section: 'etcd-maintenance',
     bias: 'unknown',
     measured: 'etcd 3.4 with up to 1 GB, on a RAM disk',
@@ -139,6 +157,7 @@ export const LIMITATIONS = {
   },
   gate: {
     question: 'Does the gate stop a harmful commit?',
+    topic: 'harmful commits stopped',
     section: 'ci-gate',
     bias: 'optimistic',
     measured: 'public repositories, assumed nodes',
@@ -150,14 +169,15 @@ export const LIMITATIONS = {
 export const WITHOUT_BLIND_ERROR: readonly Unscored[] = [
   {
     question: 'How many writes does etcd alone serve, as in `etcdctl check perf`?',
+    topic: "etcd's throughput",
     section: 'etcd',
-    known:
-      'within a few percent; on a busy CPU, throughput too high and p99 too low; public rates on many cores up to 3 times too high',
+    known: 'within a few percent; optimistic on a busy CPU or many cores',
     measured: `${range('clients')} clients and mostly values of up to 1 KiB, without TLS`,
     outside: 'calibrate with your fio run; take a rate near the limit as an upper bound',
   },
   {
     question: 'When does etcd elect a leader, and which timeouts should I set?',
+    topic: 'elections',
     section: 'etcd',
     known: 'the median outage is nearly always within tolerance',
     measured: `3 members, election timeouts of ${range('electionTimeout')}, mostly 1 s`,
@@ -165,13 +185,15 @@ export const WITHOUT_BLIND_ERROR: readonly Unscored[] = [
   },
   {
     question: 'What if an etcd member, leader or follower, is slow, stalls or defragments?',
+    topic: 'slow etcd members',
     section: 'drawn-scenarios',
     known: '16 of 17 mixed blind cases had the real elections and errors; one was optimistic',
     measured: '1, 3 or 5 members with up to 6 MB; faults of up to 5 s; light load',
-    outside: 'count a stall near the election timeout or near 10 s as a failure, and rehearse',
+    outside: 'rehearse a stall near the election timeout or 10 s',
   },
   {
     question: 'Which nodes and pods are lost in a partition or a crash, and when?',
+    topic: 'lost nodes and pods',
     section: 'drawn-scenarios',
     known:
       '31 of 33 mixed blind cases had the real outcome; a failed zone is evicted a little early',
@@ -180,13 +202,15 @@ export const WITHOUT_BLIND_ERROR: readonly Unscored[] = [
   },
   {
     question: 'How large does the database get, and when is the quota reached?',
+    topic: 'database size',
     section: 'public-reports',
-    known: 'optimistic: a real file grew for 20 days to 3.4 times the simulated size',
+    known: 'optimistic: with large values, a real file grew to 3.5 times its data',
     measured: 'runs of minutes; no separate etcd for Events',
-    outside: 'import the real size, and allow 3.4 times the simulated one',
+    outside: 'import the real size; with large values, allow 3.5 times the data',
   },
   {
     question: 'How long do pods with affinity, spread, volumes or priorities wait to be scheduled?',
+    topic: 'placement',
     section: 'the-scheduler',
     known:
       'the same nodes are chosen; preemption is up to 1.8 times too cheap, and waits up to 1.7 times too long',
@@ -195,14 +219,16 @@ export const WITHOUT_BLIND_ERROR: readonly Unscored[] = [
   },
   {
     question: 'How much memory and how many IOPS does etcd need?',
+    topic: "etcd's memory and IOPS",
     section: 'block-writes',
-    known: 'IOPS within tolerance; memory within tolerance, once the mapped database is added',
+    known: 'within tolerance, with the mapped database',
     measured: 'block writes up to 300 nodes, memory up to 5,000',
     outside: 'order what `size` plans, and import the cluster once it runs',
   },
   {
     question:
       'Anything else that is simulated, such as webhooks, joining nodes, DNS or network plugins',
+    topic: 'anything else',
     section: 'public-reports',
     known: 'half of new public reports were reproduced; the rest were worse in reality',
     measured: 'single reports',

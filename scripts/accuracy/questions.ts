@@ -2,7 +2,6 @@
 import { groupsBy } from '../../engine/core/index.ts';
 import { markdownTable } from '../../src/report/render/markdown.ts';
 import { isBlind, isWithin, type Pair, ratioOf } from '../../validation/ledger/pairs.ts';
-import { errorRange } from './error-words.ts';
 import { LIMITATIONS, type Limitation, WITHOUT_BLIND_ERROR } from './limitations.ts';
 
 export type Question = keyof typeof LIMITATIONS;
@@ -51,29 +50,32 @@ function scoreOf(question: Question, pairs: readonly Pair[]): string {
   if (pairs.length === 0) return 'not repeated';
   const { within, all } = countOf(question, pairs);
   const count = `${within} of ${all}`;
-  return pairs[0].figure === 'outcome'
-    ? `${count} outcomes right`
-    : `${count} within tolerance; ${errorRange(pairs.map(ratioOf).filter((ratio) => ratio > 0))}`;
+  if (pairs[0].figure === 'outcome') return `${count} outcomes`;
+  const ratios = pairs.map(ratioOf).filter((ratio) => ratio > 0 && Number.isFinite(ratio));
+  const [low, high] = [Math.min(...ratios), Math.max(...ratios)].map((ratio) =>
+    Number(ratio.toPrecision(2)),
+  );
+  return `${count} (${low} to ${high})`;
 }
 
 /** The scores of docs/accuracy.md. */
 export function questionTable(ledger: readonly Pair[]): string[] {
   const rows = (Object.keys(LIMITATIONS) as Question[]).map((key) => {
-    const { question, section, measured }: Limitation = LIMITATIONS[key];
+    const { topic, section, measured }: Limitation = LIMITATIONS[key];
     const own = pairsOf(ledger, key);
     const scores = [own.filter(isBlind), own.filter((pair) => !isBlind(pair))].map((some) =>
       scoreOf(key, some),
     );
-    return [`[${question}](#${section})`, ...scores, measured];
+    return [`[${topic}](#${section})`, ...scores, measured];
   });
-  return markdownTable(['question', 'blind', 'current', 'measured'], rows);
+  return markdownTable(['topic', 'blind', 'current', 'measured'], rows);
 }
 
 export function unscoredTable(): string[] {
-  const rows = WITHOUT_BLIND_ERROR.map(({ question, section, known, measured }) => [
-    `[${question}](#${section})`,
+  const rows = WITHOUT_BLIND_ERROR.map(({ topic, section, known, measured }) => [
+    `[${topic}](#${section})`,
     known,
     measured,
   ]);
-  return markdownTable(['question', 'what is known', 'measured'], rows);
+  return markdownTable(['topic', 'what is known', 'measured'], rows);
 }

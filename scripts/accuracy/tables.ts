@@ -122,14 +122,3 @@ export function rangeTable(ledger: readonly Pair[]): string[] {
     [...rows, all],
   );
 }
-
-/** The blind cases that were predicted with this model revision or a later one. */
-export function recentTable(ledger: readonly Pair[], revision: number): string[] {
-  const isRecent = (pair: Pair): boolean =>
-    isBlind(pair) && Number(pair.model_revision) >= revision;
-  const tried = rangeGroups(ledger).flatMap((group) => heldOut(group, group.filter(isRecent)));
-  const rows = [...Map.groupBy(tried, ({ pair }) => pair.source), ['all', tried] as const].map(
-    ([source, own]) => [source, ...coverageCells(own)],
-  );
-  return markdownTable(['source', 'inside the range', 'median span'], rows);
-}

@@ -1,6 +1,5 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { errorRange } from '../../scripts/accuracy/error-words.ts';
 import { acceptedMisses } from '../../scripts/accuracy/misses.ts';
 import { factorsOf, heldOut, rangeGroups } from '../../scripts/accuracy/ranges.ts';
 import { sourceTable } from '../../scripts/accuracy/tables.ts';
@@ -20,12 +19,6 @@ function pairsOf(source: string, measured: number[]) {
     pairs.add(`case ${i}`, { 'write_p99, s': [10, real] });
   return pairs.pairs;
 }
-
-test('errors in words keep their direction and the worst miss', () => {
-  assert.equal(errorRange([0.25, 1, 1.5]), 'from 4 times too low to 50 % too high');
-  assert.equal(errorRange([0.7, 0.9]), 'up to 30 % too low');
-  assert.equal(errorRange([1.1, 2.93]), 'up to 2.9 times too high');
-});
 
 test('every accuracy table and the shipped ranges agree with the ledger', () => {
   for (const [path, text] of accuracyPages(ROOT)) assert.equal(read(path), text, path);
