@@ -12,7 +12,7 @@ import {
 import type { ItemQueue } from '../client-go/index.ts';
 
 export const RECONCILE_WORK = 'reconciles';
-const WAITING = 'not done by the operator';
+const WAITING = "overdue in the operator's queue";
 const ENDLESS = "started by an operator's own write, without end";
 /** An operator is in ill health when an object has waited this long for a worker. */
 const OVERDUE_NS = 30e9;

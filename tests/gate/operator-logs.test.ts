@@ -8,7 +8,7 @@ import { ImportTally } from '../../src/import/kubernetes/tally.ts';
 import { readTestLog } from '../../src/import/operator/calls.ts';
 import { measureOperator } from '../../src/import/operator/measure.ts';
 import { rolesOf } from '../../src/import/operator/roles.ts';
-import { operatorScenarios } from '../../src/import/operator/scenario.ts';
+import { operatorScenarios, paceOf } from '../../src/import/operator/scenario.ts';
 import { call, type Printed, temporaryFolder } from '../cli/support.ts';
 import { assertRefused, checkedChanges } from '../cli/typed-answers.ts';
 import { assertShape } from '../support/shape.ts';
@@ -18,6 +18,7 @@ const { path: folder, remove } = temporaryFolder();
 test.after(remove);
 
 const OBJECTS = 10;
+const PACE = { workers: 1, timeMs: 0 };
 const CREATED = Array.from({ length: OBJECTS }, (_, i) => ({
   name: `private-${i}`,
   at: 5 + i / 2,
@@ -141,7 +142,7 @@ test('a write that changes nothing is marked, and a conflict is left out', () =>
 test("a list selects all objects, unless its selector is the object's", () => {
   const listOf = (query: (name: string) => string) => {
     const lists = each([0.03], 'list', 'configmaps', (name) => ({ query: query(name) }));
-    const { kubernetes } = operatorScenarios(measured([...PLAIN, ...lists]), '', 1000).new;
+    const { kubernetes } = operatorScenarios(measured([...PLAIN, ...lists]), PACE, 1000).new;
     return Object(kubernetes).operators[0].reconcile.calls.at(-1);
   };
   assert.equal(listOf(() => 'labelSelector=app%3Dwidget').selects, undefined);
@@ -152,8 +153,14 @@ test('the metrics give the workers, and the time apart from calls', () => {
   const metrics = `controller_runtime_max_concurrent_reconciles{controller="private"} 8
 controller_runtime_reconcile_time_seconds_sum{controller="private"} 1.04
 controller_runtime_reconcile_time_seconds_count{controller="private"} 20\n`;
-  const { kubernetes } = operatorScenarios(measured(PLAIN), metrics, 100).rest;
+  const operator = measured(PLAIN);
+  const { kubernetes } = operatorScenarios(operator, paceOf(operator, metrics), 100).rest;
   assertShape(Object(kubernetes).operators[0], { workers: 8, reconcile: { time: '50ms' } });
+  // 50 ms differ from a baseline only beyond twice the shorter time and 10 ms.
+  assert.deepEqual(
+    [19, 20, 110, 111].map((timeMs) => paceOf(operator, metrics, { workers: 1, timeMs }).timeMs),
+    [50, 20, 110, 50],
+  );
 });
 
 test('a test with the user agent of the operator gives the same calls', () => {

@@ -20,16 +20,30 @@ const RECONCILES = 'controller_runtime_reconcile_time_seconds';
 const rounded = (value: number): number => Number(value.toPrecision(3));
 const sizeOf = (bytes: number): JsonMap => (bytes >= 100 ? { size: Math.round(bytes) } : {});
 
-/** The workers, and the time of a reconcile apart from its calls. `metrics` can be ''. */
-function paceOf({ concurrency, callSeconds }: MeasuredOperator, metrics: string) {
+/** Two runs of one test differ by up to this in the wall time of a reconcile. */
+const TIME_NOISE = { factor: 2, ms: 10 } as const;
+
+export interface Pace {
+  readonly workers: number;
+  /** Of a reconcile, apart from its calls. */
+  readonly timeMs: number;
+}
+
+/** `metrics` can be ''. A time that is within the noise of the baseline's becomes that time. */
+export function paceOf(operator: MeasuredOperator, metrics: string, baseline?: Pace): Pace {
+  const { concurrency, callSeconds } = operator;
   const values = (name: string): number[] =>
     parsePrometheus(metrics, (one) => one === name).map(({ value }) => value || 0);
   const total = (name: string): number => sumBy(values(name), Number);
   const seconds = (total(`${RECONCILES}_sum`) - callSeconds) / total(`${RECONCILES}_count`);
+  const ownMs = seconds > 0 ? Math.round(1000 * seconds) : 0;
+  const { timeMs = ownMs } = baseline ?? {};
+  const [less, more] = [Math.min(ownMs, timeMs), Math.max(ownMs, timeMs)];
+  const isChanged = more > TIME_NOISE.factor * less + TIME_NOISE.ms;
   const known = values(WORKERS);
   return {
     workers: Math.max(1, ...(known.length > 0 ? known : [Math.round(concurrency)])),
-    time: `${seconds > 0 ? Math.round(1000 * seconds) : 0}ms`,
+    timeMs: isChanged ? ownMs : timeMs,
   };
 }
 
@@ -75,11 +89,10 @@ function requestOf(
 /** The `kubernetes` of both scenarios. */
 export function operatorScenarios(
   operator: MeasuredOperator,
-  metrics: string,
+  { workers, timeMs }: Pace,
   count: number,
 ): Record<'rest' | 'new', JsonMap> {
   const { resource, calls, watches, clusterScoped } = operator;
-  const { workers, time } = paceOf(operator, metrics);
   const objects = objectsOf(operator, count);
   // A write to a child that does not exist would create it, so those writes share one child.
   const callsOf = (amountOf: (call: MeasuredCall) => number, existing: readonly string[]) =>
@@ -118,7 +131,7 @@ export function operatorScenarios(
           for: resource,
           workers,
           triggers: 'generation',
-          reconcile: { time, status: 'never', ...reconcile },
+          reconcile: { time: `${timeMs}ms`, status: 'never', ...reconcile },
         },
       ],
       load: [...load],

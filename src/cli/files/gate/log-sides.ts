@@ -9,7 +9,12 @@ import { ImportTally } from '../../../import/kubernetes/tally.ts';
 import { readTestLog } from '../../../import/operator/calls.ts';
 import { type MeasuredOperator, measureOperator } from '../../../import/operator/measure.ts';
 import { OBJECTS_MIN, rolesOf } from '../../../import/operator/roles.ts';
-import { NEW_PER_S, operatorScenarios } from '../../../import/operator/scenario.ts';
+import {
+  NEW_PER_S,
+  operatorScenarios,
+  type Pace,
+  paceOf,
+} from '../../../import/operator/scenario.ts';
 import { readPlain } from '../../../scenario/syntax/document.ts';
 import { at, type JsonMap, layered } from '../../../scenario/syntax/json-map.ts';
 import { printYaml } from '../../../scenario/syntax/parse-manifest.ts';
@@ -40,7 +45,7 @@ const GUIDE = 'docs/guide/operator.md has the lines that write the log.';
 interface MeasuredSide {
   readonly name: string;
   readonly operator: MeasuredOperator;
-  readonly metrics: string;
+  readonly pace: Pace;
   readonly isSharedClient: boolean;
 }
 
@@ -59,7 +64,7 @@ function metricsIn(path: string): string {
   throw sideError(`'${path}' is neither an audit log nor the /metrics of an operator`, path, GUIDE);
 }
 
-function measuredSide(paths: readonly string[]): MeasuredSide {
+function measuredSide(paths: readonly string[], baseline?: Pace): MeasuredSide {
   const { logs = [], others = [] } = Object.groupBy(paths, (path) =>
     isLogFile(path) ? 'logs' : 'others',
   );
@@ -79,15 +84,16 @@ function measuredSide(paths: readonly string[]): MeasuredSide {
     const message = `'${name}' shows no operator: no client watches a kind of which ${OBJECTS_MIN} objects were created`;
     throw sideError(message, name, `The audit policy must log watches. ${GUIDE}`);
   }
-  const { isSharedClient } = roles;
-  return { name, operator: measureOperator(roles), metrics: metrics.join(), isSharedClient };
+  const operator = measureOperator(roles);
+  const pace = paceOf(operator, metrics.join(), baseline);
+  return { name, operator, pace, isSharedClient: roles.isSharedClient };
 }
 
 /** An experiment with one point for each phase, on the cluster of the flags. */
 function experimentOf(side: MeasuredSide, objects: number, benchmarks: Benchmarks): ScenarioSide {
   const { over = [], nodes } = benchmarks.flags;
   const cluster = over.length === 0 && nodes === undefined ? SMALL_CLUSTER : {};
-  const scenarios = operatorScenarios(side.operator, side.metrics, objects);
+  const scenarios = operatorScenarios(side.operator, side.pace, objects);
   const [rest, added] = [scenarios.rest, scenarios.new].map((own) => {
     const text = JSON.stringify(layered(cluster, own));
     const composed = compose(benchmarks, {
@@ -133,7 +139,8 @@ export function logSides(
   benchmarks: Benchmarks,
 ): PreparedSides {
   const { objects = OBJECTS_DEFAULT } = flags;
-  const [head, base] = [measuredSide(paths), baselineOf(flags)];
+  const base = baselineOf(flags);
+  const head = measuredSide(paths, typeof base === 'object' ? base.pace : undefined);
   const sides = typeof base === 'object' ? [head, base] : [head];
   const kinds = [...new Set(sides.map(({ operator }) => operator.resource))];
   if (kinds.length > 1)
