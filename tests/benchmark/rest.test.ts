@@ -2,9 +2,13 @@
 
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { suite } from 'uvu';
+import { changeLimits } from '../../src/cases/study/change-limits.ts';
+import { localStudy } from '../../src/cases/study/local-study.ts';
+import { restChecks } from '../../src/compare/gate/rest.ts';
 import type { ComparisonFindings } from '../../src/compare/sides/result.ts';
+import { readScenario } from '../../src/library.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { checkedChanges } from '../cli/typed-answers.ts';
 import { assertShape } from '../support/shape.ts';
@@ -74,6 +78,17 @@ test('a requeue that comes after the benchmark fails at rest', async () => {
     Math.abs(Number(failed[0].after) - Number(failed[0].before) - WIDGETS / 90) < 0.1,
     answer,
   );
+});
+
+test('stored results of another model revision leave the rest open', async () => {
+  const text = readFileSync(side('rest.yaml', { requeueAfter: '90s' }), 'utf8');
+  const reader = (name: string) => ({ text: readFileSync(resolve(folder, name), 'utf8') });
+  const scenario = readScenario(text, { reader });
+  const study = localStudy();
+  const [runs] = await study.simulate([{ ...scenario, replications: 1 }], '');
+  const point = { scenario, runs, axes: {} };
+  const checks = await restChecks([point, point], changeLimits().tolerances, false, study);
+  assertShape(checks, [{ verdict: 'inconclusive', axes: 'at rest', note: { code: 'unjudged' } }]);
 });
 
 test('more writes fail by their verb, unless the tolerance allows them', async () => {

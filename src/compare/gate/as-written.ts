@@ -140,15 +140,15 @@ async function withBenchmarkParts(
   const [own, earlier] = sets.toReversed();
   if (!own.points.some(({ scenario }) => benchmarkOf(scenario))) return findings;
   const rest: ComparisonCheck[] = [];
-  const canRun = sets.every(({ modelRevision }) => modelRevision === MODEL_REVISION);
-  for (const after of canRun && (earlier || needsFigures) ? own.points : []) {
+  const isCurrent = sets.every(({ modelRevision }) => modelRevision === MODEL_REVISION);
+  for (const after of earlier || needsFigures ? own.points : []) {
     const before = earlier?.points.find(({ axes }) => logfmt(axes) === logfmt(after.axes));
-    rest.push(...(await restChecks([before ?? after, after], tolerances, study)));
+    rest.push(...(await restChecks([before ?? after, after], tolerances, isCurrent, study)));
   }
   const trend = needsFigures ? trendOf(own, thresholds) : findings.unlimited;
   return earlier
     ? { ...findings, checks: [...findings.checks, ...rest], unlimited: trend }
-    : { ...findings, unlimited: [...trend, ...rest] };
+    : { ...findings, unlimited: [...trend, ...rest.filter(({ change }) => change)] };
 }
 
 /** Without a baseline, thresholds and objections are all the checks. */

@@ -39,22 +39,29 @@ function restingAfter({ scenario, runs }: ResultPoint): Scenario {
   return withSeeds({ ...scenario, ...changed }, 1);
 }
 
-/** A side without a baseline is given twice. */
+const NOT_REPEATED = {
+  code: 'unjudged',
+  message: "the operators' calls at rest are not judged: stored results cannot be simulated again",
+} as const;
+
+/** A side without a baseline is given twice. `isCurrent`: this model has made both sides. */
 export async function restChecks(
   sides: readonly [before: ResultPoint, after: ResultPoint],
   tolerances: Tolerances,
+  isCurrent: boolean,
   study: Study,
 ): Promise<ComparisonCheck[]> {
-  const canRest = sides.every(
-    ({ scenario, runs }) => runs[0]?.benchmark?.abort === '' && !benchmarkOf(scenario)?.lacksValues,
-  );
-  if (!canRest || !sides.some(({ scenario }) => longestPeriodNs(scenario) > 0)) return [];
+  // A benchmark that was aborted fails by itself.
+  const hasEnded = sides.every(({ runs }) => runs[0]?.benchmark?.abort === '');
+  if (!hasEnded || !sides.some(({ scenario }) => longestPeriodNs(scenario) > 0)) return [];
+  const axes = `${logfmt(sides[1].axes)} at rest`.trim();
+  if (!isCurrent || sides.some(({ scenario }) => benchmarkOf(scenario)?.lacksValues))
+    return [{ verdict: 'inconclusive', axes, note: NOT_REPEATED }];
   const runs = await study.simulate([...new Set(sides)].map(restingAfter), 'at rest');
   // Without the benchmark's report, rates are compared in place of totals.
   const [before, after = before] = runs.map(([run]) => ({ ...run, benchmark: undefined }));
   const pairs = [{ before, after }];
   const cpu = useChanges(pairs, tolerances).filter(({ kind }) => kind === 'cpu');
-  const axes = `${logfmt(sides[1].axes)} at rest`.trim();
   return [...callChanges(pairs, tolerances.calls), ...cpu].map((one) =>
     changeCheck({ ...one, axes }),
   );
