@@ -62,8 +62,16 @@ export function measureCommand(directory: string, argv: readonly string[], exitC
 }
 
 export interface QuestionUsage extends Usage {
-  /** Each printed waiting time, and the time that really remained, in seconds. */
+  /** Each printed remaining time of a step, and the time that really remained, in seconds. */
   readonly waits: readonly (readonly [estimated: number, real: number])[];
+}
+
+function isLaterInStep(text: string, earlier: string): boolean {
+  const [own, other] = [text, earlier].map((one) =>
+    /^(.*): (\d+) %, (?:\d+(\/\d+)|(\d+)) runs?/.exec(one),
+  );
+  if (own === null || other === null) return false;
+  return [1, 3, 4].every((i) => own[i] === other[i]) && Number(own[2]) >= Number(other[2]);
 }
 
 /** Asks a question in one thread, and reads its progress lines. */
@@ -81,11 +89,15 @@ export async function measureQuestion(
   if (!VERDICT_CODES.includes(code))
     throw new Error(`${argv.join(' ')} failed: ${lines.map(({ text }) => text).join('\n')}`);
   const endMs = performance.now();
-  const waits = lines.flatMap(({ text, atMs }): [number, number][] => {
-    const [, left] = /, ([^,]+) to go$/.exec(text) ?? [];
+  const waits = lines.flatMap(({ text, atMs }, i): [number, number][] => {
+    const [, left] = /, ([^,]+) to go in this step$/.exec(text) ?? [];
     if (left === undefined) return [];
+    const next = lines.findIndex((one, at) => at > i && !isLaterInStep(one.text, text));
+    // Lines are seconds apart, and the step ends between two of them.
+    const [last, after] =
+      next < 0 ? [lines.at(-1)!.atMs, endMs] : [lines[next - 1].atMs, lines[next].atMs];
     const estimatedNs = parseGoDuration(left.replace('min', 'm').replaceAll(' ', ''));
-    return [[estimatedNs / NS_PER_S, (endMs - atMs) / 1000]];
+    return [[estimatedNs / NS_PER_S, ((last + after) / 2 - atMs) / 1000]];
   });
   return { ...usageIn(directory), waits };
 }

@@ -22,7 +22,7 @@ const SMALL_NODES = [3, 5, 10, 20, 30, 50, 100];
 const LARGE_NODES = [500, 1000, 2000, 5000];
 
 /** Nobody plans around a shorter wait. */
-const WAIT_SECONDS_MIN = 5;
+const WAIT_SECONDS_MIN = 10;
 
 async function measured(argv: readonly string[]): Promise<QuestionUsage> {
   using directory = temporaryDirectory();
@@ -43,7 +43,7 @@ function waitingText(all: readonly Timed[]): string {
     `${ratios.filter((ratio) => ratio >= 0.5 && ratio <= 2).length} of ${ratios.length}`;
   const first = close(all.flatMap(({ estimates }) => estimates.slice(0, 1)));
   const every = close(all.flatMap(({ estimates }) => estimates));
-  return `Waiting times within a factor of two: ${first} first estimates, and ${every} in all.`;
+  return `Remaining times within a factor of two: ${first} first estimates, and ${every} in all.`;
 }
 
 function rowsOf(questions: readonly Timed[], nodeCounts: readonly number[]): (string | number)[][] {

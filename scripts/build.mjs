@@ -20,7 +20,7 @@ const { resolve } = createRequire(import.meta.url);
 const parsedJson = {
   name: 'parsed-json',
   setup(bundler) {
-    bundler.onLoad({ filter: /profile-models\.json$/ }, async ({ path }) => ({
+    bundler.onLoad({ filter: /profile-\w+\.json$/ }, async ({ path }) => ({
       contents: `export default JSON.parse(${JSON.stringify(await readFile(path, 'utf8'))});`,
       loader: 'js',
     }));

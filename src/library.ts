@@ -20,7 +20,7 @@ import type { Summary } from './explain/notes/notes.ts';
 import { UserError } from './host/errors.ts';
 import { readBenchmark } from './import/benchmark/config/read.ts';
 import { withMeasurements } from './import/calibrate/measured-files.ts';
-import { askCapacity } from './plan/capacity/ask.ts';
+import { askCapacity, type CapacityOptions } from './plan/capacity/ask.ts';
 import { type CapacityQuery, capacityQuestions, growthRange } from './plan/capacity/question.ts';
 import type { CapacityResult } from './plan/capacity/result.ts';
 import type { PlannerOptions } from './plan/confirm.ts';
@@ -130,7 +130,7 @@ function planOptions<T extends LimitOptions>(options: T): Omit<T, 'headroom'> & 
 /** `wavetank capacity`: the limit of a parameter, in `answers` for each value of `varyAlso`. */
 export async function findCapacity(
   text: string,
-  options: LimitOptions & Partial<CapacityQuery> & { readonly tier?: string } = {},
+  options: LimitOptions & Partial<CapacityQuery> & Pick<CapacityOptions, 'details' | 'tier'> = {},
 ): Promise<CapacityResult> {
   const query: CapacityQuery = {
     ...options,

@@ -119,6 +119,11 @@ function satisfied(matcher: LabelMatcher, labels: Labels): boolean {
   }
 }
 
+/** It is apart from `matches`, where its closure would be allocated for every metric. */
+function allSatisfied(matchers: readonly LabelMatcher[], labels: Labels): boolean {
+  return matchers.every((matcher) => satisfied(matcher, labels));
+}
+
 /** Throws a SelectorError if the text is not a valid selector. */
 export function parseSelector(text: string): Selector {
   const reader = new Reader(text);
@@ -129,8 +134,7 @@ export function parseSelector(text: string): Selector {
   return {
     name,
     matchers,
-    matches: (metric) =>
-      metric.name === name && matchers.every((matcher) => satisfied(matcher, metric.labels)),
+    matches: (metric) => metric.name === name && allSatisfied(matchers, metric.labels),
   };
 }
 

@@ -3,6 +3,7 @@
  */
 
 export { backoffNs } from './client/backoff.ts';
+export { UNTHROTTLED_RUN_NS_MIN } from './client/client-state.ts';
 export { type KubectlOutcome, kubectl, kubectlClient } from './client/kubectl.ts';
 export { clientGoConstants } from './constants.ts';
 export { isHerd } from './informers/herd.ts';

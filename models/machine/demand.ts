@@ -37,6 +37,8 @@ export interface ReplicaDemand {
   readonly relists?: readonly CauseDemand[];
   /** Utilization of each client-side rate limiter of the process. */
   readonly rateLimits?: readonly CauseDemand[];
+  /** No call waited for a rate limiter or drained one for long, so higher limits change nothing. */
+  readonly isUnthrottled?: true;
 }
 
 export class Account {
@@ -92,6 +94,8 @@ export class ProcessDemand {
   readonly #mapped = this.memory('mapped database');
   /** Set by an API server, and called once at the end of the run. */
   relists: () => CauseDemand[] = () => [];
+  /** Also counts the warm-up. */
+  wasThrottled = false;
   #usedNs = DOUBLE_ZERO;
   #residentBytes = 0;
   #peakBytes = 0;
@@ -133,9 +137,15 @@ export class ProcessDemand {
     tokenNs: number,
     { verb, resource }: { readonly verb: string; readonly resource: string },
   ): void {
-    this.#rateLimits.get('all calls', client, 'requests').add(tokenNs, 1);
+    this.#countCall('all calls', client, tokenNs);
     if ((verb !== 'create' && verb !== 'delete') || resource === 'events') return;
-    this.#rateLimits.get('required calls', client, 'requests').add(tokenNs, 1);
+    this.#countCall('required calls', client, tokenNs);
+  }
+
+  /** A product, unlike a sum, can be repeated exactly for another rate. */
+  #countCall(cause: string, client: string, tokenNs: number): void {
+    const account = this.#rateLimits.get(cause, client, 'requests');
+    account.set(tokenNs * (account.count + 1), account.count + 1);
   }
 
   /** Adds CPU time that the process has actually received from its host. */

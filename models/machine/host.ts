@@ -79,6 +79,7 @@ export class Host {
         memory: demand.memoryCauses(),
         relists: demand.relists(),
         rateLimits: demand.rateLimits(measuredNs),
+        ...(!demand.wasThrottled && { isUnthrottled: true as const }),
       };
     });
   }

@@ -80,6 +80,7 @@ export function stepsOf(root: string): Step[] {
     // This step writes the planning margin, which later steps use.
     table('fleet', 'compare'),
     quick(step('profile-models', ['scripts/generate-profile-models.ts'], [])),
+    step('profile-drills', ['scripts/generate-profile-drills.ts'], []),
     // Tests and worker threads run the build, which contains what the steps above wrote.
     { name: 'build', command: ['scripts/ensure-installed.mjs'], isSlow: false },
     page('reference'),

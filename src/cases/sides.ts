@@ -10,7 +10,6 @@ import { changedCase, withHorizon } from './study/asked-case.ts';
 import type { DecidedCase } from './study/deciding-case.ts';
 import { decidingCase } from './study/deciding-case.ts';
 import { KUBERNETES_SLOS } from './study/implied-slos.ts';
-import { workOfCases } from './study/outlook.ts';
 import { withAutoSeeds } from './study/seeds.ts';
 
 export interface CaseSide extends Pick<AskedCases, 'name' | 'points'> {
@@ -19,9 +18,6 @@ export interface CaseSide extends Pick<AskedCases, 'name' | 'points'> {
 }
 
 export type AskedSide = ResultSet | CaseSide;
-
-/** A comparison often needs more seeds than the verdicts of its sides. */
-const SIDES_FACTOR = 1.25;
 
 export function isStored(side: AskedSide): side is ResultSet {
   return 'modelRevision' in side;
@@ -34,7 +30,6 @@ export async function decidedSides(
 ): Promise<AskedSide[]> {
   const decided = new Map<AskedCase, DecidedCase>();
   const cases = sides.flatMap((side) => (isStored(side) ? [] : side.points));
-  study.expect?.(SIDES_FACTOR * workOfCases(cases.map(({ scenario }) => scenario)));
   for (const one of cases) decided.set(one, await decidingCase(one, study));
   const all = [...decided.values()];
   const lengthNs = ({ found }: DecidedCase): number =>

@@ -19,7 +19,6 @@ import { type AskedCases, plansOf } from './read.ts';
 import { type UntilOptions, untilDecided, withAutoDecided } from './seeds.ts';
 import type { AskedCase } from './study/asked-case.ts';
 import { decidingCase } from './study/deciding-case.ts';
-import { workAfterSeeds, workOfSeeds } from './study/outlook.ts';
 import { withAutoSeeds } from './study/seeds.ts';
 
 class FirstRuns implements FirstRunsListener {
@@ -81,13 +80,13 @@ export interface SimulatedCases extends Omit<Executed, 'results'> {
 /** Each point keeps the seeds that decided it. Returns null after Ctrl-C. */
 async function withDecidingCases(
   given: AskedCases,
-  { hasAllSeeds }: CaseOptions,
+  { hasAllSeeds, try: tries }: CaseOptions,
   study: Study,
 ): Promise<AskedCases | null> {
   try {
     const points: AskedCase[] = [];
     for (const one of given.points) {
-      const { asked, found } = await decidingCase(one, study);
+      const { asked, found } = await decidingCase(one, study, tries);
       points.push({
         ...asked,
         scenario: hasAllSeeds ? withAutoSeeds(asked.scenario) : found.scenario,
@@ -131,19 +130,11 @@ export async function simulateCases(
     return store ? storedRuns(asked, store) : (point) => byPoint[point];
   };
 
-  const further = { explains: options.try !== false, hasBaseline: given.baseline !== undefined };
-  const expect = ({ points }: AskedCases, hasSeeds = false): void => {
-    const all = points.map(({ scenario }) => scenario);
-    study.expect?.((hasSeeds ? 0 : workOfSeeds(all)) + workAfterSeeds(all, further));
-  };
-
-  expect(given);
   const firstRuns = onProvisional && new FirstRuns(given.points, onProvisional);
   // These runs are made side by side. The deciding cases then find most of theirs in the cache.
   const seeded = await withAutoDecided(given, options, study, firstRuns);
   const plans = plansOf(seeded, { queue });
   const first = await execute(study, plans, { ...batch, firstRuns });
-  expect(seeded, true);
   const { results: _, ...counts } = first;
   const isWhole = !first.interrupted && first.failure === null;
   const decided = isWhole ? await withDecidingCases(given, options, study) : null;

@@ -15,19 +15,12 @@ import {
   refutationOf,
   type SearchOptions,
 } from '../cases/study/judge.ts';
-import { workOfDrills } from '../cases/study/outlook.ts';
 import type { Diagnosis } from '../explain/causes/diagnosis.ts';
 import { shrinkages } from '../explain/causes/effects.ts';
 import { type ClusterDemand, demandOf } from '../explain/demand/demand.ts';
 import { improve, type Progress } from '../explain/reruns/improve.ts';
-import { expectedWork } from '../run/budgets.ts';
 import type { ReadScenario } from '../run/study.ts';
-import {
-  type FailoverMode,
-  failoverOutcome,
-  type SimulatedDrill,
-  simulatedDrills,
-} from './failover.ts';
+import { type FailoverMode, failoverOutcome, type SimulatedDrill } from './failover.ts';
 import type { PlanLimit } from './limits/limits.ts';
 import type { Provider } from './providers/provider.ts';
 
@@ -114,11 +107,6 @@ export async function simulatePlan(
   { steady, whole, recoverySeconds }: Subject,
   options: PlannerOptions & JudgeOptions,
 ): Promise<SteadyOutcome> {
-  if (whole !== undefined) {
-    const allUp = whole([]);
-    const drills = workOfDrills(simulatedDrills(allUp, options.failover), allUp);
-    options.study.expect?.(expectedWork(steady.scenario) + drills);
-  }
   const judged = await judgeTrial(
     steady.scenario,
     'full',

@@ -49,8 +49,8 @@ export function budgetOf(scenario: Scenario, runs: readonly RunResult[]): number
   return Math.min(EVENTS.inquiry, Math.max(EVENTS.remedies, INQUIRY_TIMES * events));
 }
 
-/** The search for a cause and a remedy. */
-export const LIKELY_RERUNS = 3.5;
+/** The largest cluster that a command takes. */
+export const NODES_MAX = 100_000;
 
 /** A cluster of more pods needs more memory than a workstation has. */
 export const CONFIRMED_PODS_MAX = 500_000;
@@ -59,7 +59,7 @@ export const CONFIRMED_PODS_MAX = 500_000;
 const COST = { run: 20_000, initialObject: 10, pod: 250, request: 20 } as const;
 const PER_SECOND = { etcd: 400, kubernetes: 1000, node: 20, client: 200 * COST.request } as const;
 /** In a drill, the canaries, the retries and the relists add to the load. */
-export const DRILL_FACTOR = 2;
+const DRILL_FACTOR = 2;
 
 function loadWork(load: LoadScenario, cluster: KubernetesScenario, seconds: number): number {
   if (load.kind === 'create') return COST.pod * podsOfSet(load.set, cluster.nodeGroups);
@@ -68,11 +68,9 @@ function loadWork(load: LoadScenario, cluster: KubernetesScenario, seconds: numb
   return Number.isFinite(rate) ? COST.request * rate * seconds : 0;
 }
 
-/** The cost of one run, by default of the scenario's own length. */
-export function expectedWork(
-  scenario: Scenario,
-  seconds: number = nominalHorizonNs(scenario) / NS_PER_S,
-): number {
+/** The cost of one run. It only weighs the runs of a batch against each other. */
+export function expectedWork(scenario: Scenario): number {
+  const seconds = nominalHorizonNs(scenario) / NS_PER_S;
   const { workload, kubernetes } = scenario;
   let work = PER_SECOND.etcd * seconds;
   for (const { ratePerSecond, clients } of workload)

@@ -51,8 +51,6 @@ export interface Study {
   rerun?(plan: RerunPlan): Promise<RunResult | null>;
   /** Many runs side by side. After Ctrl-C, it returns what has finished. */
   execute?(plans: readonly RunPlan[], batch: RunBatch): Promise<Executed>;
-  /** Announces the work that is likely to follow, roughly in events, for a waiting time. */
-  expect?(work: number): void;
 }
 
 /** `plans` has all replications of its points. Without `execute`, they run point by point. */
@@ -84,7 +82,6 @@ export function announcing(study: Study, onRerun: () => void): Study {
   let isFirst = true;
   return {
     simulate: (scenarios, label) => study.simulate(scenarios, label),
-    expect: (work) => study.expect?.(work),
     rerun: (plan) => {
       if (isFirst) onRerun();
       isFirst = false;

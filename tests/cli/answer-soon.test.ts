@@ -96,16 +96,18 @@ test('the limit of a disk gets drills only on request', async () => {
   assert.ok(Number(await drillsWith('--failover', 'simulate')) > 0);
 });
 
-test('a job is called long once, and only if minutes remain', () => {
+test('a job is called long once: after 90 s, or as soon as it is known to take that', () => {
   const noticesAt = (fractionPerSecond: number): number[] => {
     let nowMs = 0;
     const io = testIo({ out: () => undefined, signal: AbortSignal.abort(), nowMs: () => nowMs });
     const notices: number[] = [];
-    const progress = new ProgressDisplay(io, 'run', (leftMs) => `${notices.push(leftMs)}`);
-    for (; nowMs <= 20_000; nowMs += 1000) progress.update((fractionPerSecond * nowMs) / 1000, '');
-    return notices.map((ms) => Math.round(ms / 60_000));
+    const progress = new ProgressDisplay(io, 'run', () => `${notices.push(nowMs / 1000)}`);
+    for (; nowMs <= 120_000 && fractionPerSecond * nowMs < 1e3; nowMs += 1000)
+      progress.update((fractionPerSecond * nowMs) / 1000, '');
+    return notices;
   };
-  assert.deepEqual([noticesAt(1 / 600), noticesAt(1 / 60)], [[10], []]);
+  // Lines come at 2 s and then every 5 s. A twentieth of 600 s is done at 30 s.
+  assert.deepEqual([noticesAt(1 / 600), noticesAt(0), noticesAt(1 / 60)], [[32], [92], []]);
 });
 
 test('the quicker command shortens a steady run, and keeps the length of one with faults', () => {

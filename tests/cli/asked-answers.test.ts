@@ -130,7 +130,7 @@ faults: [{ at: 2s, defrag: etcd/1 }]`;
 
 test('the limit of a disk is a ladder', async () => {
   const command =
-    'capacity FILE --vary etcd.disk.fsync=1ms..400ms -s etcd.compactionAt=auto --seeds 1 -o json';
+    'capacity FILE --vary etcd.disk.fsync=1ms..400ms -s etcd.compactionAt=auto --seeds 1 --details -o json';
   const [answer] = JSON.parse((await ask(etcd('1ms', 'p50 < 300ms'), command)).out).answers;
   const ms = (text: string) => Number.parseFloat(text);
   const [compacting, leader, steady] = answer.ladder;

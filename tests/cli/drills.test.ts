@@ -3,13 +3,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runDrill } from '../../src/cases/drills/drill.ts';
 import { localStudy } from '../../src/cases/study/local-study.ts';
-import { workOfDrills } from '../../src/cases/study/outlook.ts';
 import { uncheckedFacts } from '../../src/judge/drills/client-impact.ts';
 import { casesOf, drillsOf } from '../../src/judge/drills/drills.ts';
 import { readScenario } from '../../src/library.ts';
 import { reviewDrills } from '../../src/plan/review/drills.ts';
 import type { ReviewResult } from '../../src/plan/review/result.ts';
-import type { Study } from '../../src/run/study.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';
@@ -212,28 +210,6 @@ test('a drill that makes the scenario invalid is not run, and keeps its settings
     Array(4).fill('invalid'),
   );
   for (const { set } of drills) assert.equal(readScenario(TEXT, {}, set).faults.length, 1);
-});
-
-test('the waiting time leaves out further attempts once a drill is too costly for them', async () => {
-  const read = (set: readonly string[]) => readScenario(TEXT, {}, set);
-  const local = localStudy();
-  const expectedAfterOneDrill = async (eventCount: number) => {
-    const announced: number[] = [];
-    const labels = new Set();
-    const study: Study = {
-      expect: (work) => announced.push(work),
-      async simulate(scenarios, label) {
-        if (labels.add(label).size > 1) throw new Error('second drill');
-        const all = await local.simulate(scenarios, label);
-        return all.map((runs) => runs.map((run) => ({ ...run, eventCount })));
-      },
-    };
-    await assert.rejects(reviewDrills(read([]), { read }, study), /second drill/);
-    return announced.at(-1)!;
-  };
-  const later = workOfDrills(drillsOf(read([])).slice(1), read([]));
-  assert.equal(await expectedAfterOneDrill(1e7), later);
-  assert.ok((await expectedAfterOneDrill(1e3)) > 3 * later);
 });
 
 test('a replacement of the hosts finishes, and has the same six writers', async () => {

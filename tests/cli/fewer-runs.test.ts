@@ -1,11 +1,15 @@
-/** Seeds and reruns stop when they cannot change the answer, and one estimate covers the wait. */
+/** Seeds and reruns stop when they cannot change the answer. */
 import * as assert from 'node:assert/strict';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { Waiting } from '../../src/cli/running/execute.ts';
-import { call, ROOT, temporaryFolder, testIo } from './support.ts';
-import { adviceOf, pointOf, reviewOf, summaryOf } from './typed-answers.ts';
+import { localStudy } from '../../src/cases/study/local-study.ts';
+import { runScenario } from '../../src/library.ts';
+import { runsOf } from '../../src/plan/capacity/result.ts';
+import { bundledCluster } from '../../src/plan/size/bundled-cluster.ts';
+import type { Study } from '../../src/run/study.ts';
+import { call, ROOT, temporaryFolder } from './support.ts';
+import { adviceOf, capacityOf, pointOf, reviewOf, summaryOf } from './typed-answers.ts';
 
 const test = suite('cli: fewer runs');
 const folder = temporaryFolder();
@@ -101,38 +105,41 @@ kubernetes:
   assert.ok(scaleUp!.seconds > 100);
 });
 
-/** The last progress line. `workAt` gives the work of each second from the third to the 13th. */
-function lastLine(expected: number, planned: number, workAt: (s: number) => number) {
-  let [nowMs, line] = [0, ''];
-  const io = testIo({ out: () => undefined, signal: AbortSignal.abort(), nowMs: () => nowMs });
-  const waiting = new Waiting({ ...io, err: (text) => (line = text) });
-  waiting.expect(expected);
-  for (nowMs = 3000; nowMs <= 13_000; nowMs += 1000)
-    waiting.advance(workAt(nowMs / 1000), planned, '');
-  return line;
-}
+test('an estimate with typed figures needs no run', async () => {
+  const figures = ['pods=4000', 'writes=90', 'database=1GiB', 'rtt=20ms', 'distribution=rke2'];
+  for (const set of [...figures.map((one) => [one]), figures]) {
+    const flags = set.flatMap((one) => ['-s', one]);
+    const { printed, runs } = await counted('size', '--nodes', '200', ...flags, '--estimate');
+    assert.deepEqual([printed.code, runs], [0, 0], set.join());
+  }
+});
 
-test('the waiting time includes the expected runs, and ignores a slow start', () => {
-  // 11 steps of 1 are done, at 1 per second.
-  assert.match(
-    lastLine(41, 2, () => 1),
-    /, 30 s to go/,
-  );
-  // Runs that are planned count, although nobody expected them.
-  assert.match(
-    lastLine(0, 20, () => 1),
-    /, 20 s to go/,
-  );
-  // A slow step does not stand for the rest: 50 in the 10 s after the first step leave 100.
-  assert.match(
-    lastLine(151, 0, (s) => (s === 3 || s >= 9 ? 1 : 9)),
-    /, 20 s to go/,
-  );
-  // 5 steps of 1 and 6 of 10 leave 100, at 10 per second.
-  assert.match(
-    lastLine(165, 0, (s) => (s < 8 ? 1 : 10)),
-    /, 10 s to go/,
-  );
+test('a fault that stops the only host is run again on slower CPUs only to explain it', async () => {
+  const { text } = await bundledCluster('light', 3);
+  const local = localStudy();
+  const rerunsOf = async (tries?: boolean): Promise<string[]> => {
+    const labels = new Set<string>();
+    const study: Study = {
+      simulate: (scenarios, label) => {
+        labels.add(label);
+        return local.simulate(scenarios, label);
+      },
+    };
+    await runScenario(text, { set: ['hosts=1', 'cores=2', 'down=20s'], try: tries, study });
+    return [...labels].filter((label) => /compaction|as slow/.test(label));
+  };
+  assert.deepEqual(await rerunsOf(false), []);
+  assert.deepEqual(await rerunsOf(), ['on CPUs 1.3 times as slow']);
+});
+
+test('a search over a disk runs neither end of its range, and its ladder needs --details', async () => {
+  const argv = ['capacity', 'light', '--nodes', '3', '--vary', 'disk=1ms..2000ms'];
+  const { printed, runs } = await counted(...argv);
+  const found = capacityOf(printed);
+  const [good, bad] = [found.row.good, found.row.bad].map((one) => Number(/[\d.]+/.exec(one)![0]));
+  assert.ok(good > 10 && bad <= 2 * good, `${good} and ${bad}`);
+  assert.deepEqual(runsOf(found).ladder, []);
+  assert.ok(runs <= 11, `${runs} runs`);
 });
 
 test.run();

@@ -32,7 +32,7 @@ const run = (path: string, out: string, ...more: string[]) =>
 const rows = (out: string, name: string): Record<string, string>[] =>
   parse(readFileSync(join(folder.path, out, name)), { columns: true });
 
-test('every init template and the npm start experiment pass their thresholds', async () => {
+test('every init template passes its thresholds', async () => {
   for (const name of ['etcd', 'capacity', 'ci']) {
     const path = file(`${name}.yaml`, (await call(['init', '-', '--template', name])).out);
     const { code, out, err } = await run(path, name);
@@ -42,13 +42,6 @@ test('every init template and the npm start experiment pass their thresholds', a
   const results = join(folder.path, 'ci');
   const gate = await call(['gate', results, '--baseline', results]);
   assert.equal(gate.code, 0, gate.out + gate.err);
-  const start = await run('fsync-sweep', 'start', '--quick', '--seeds', '7', '--files', 'runs');
-  assert.equal(start.code, 0);
-  assert.doesNotMatch(start.out, /–/, 'every p99 is printed');
-  assert.deepEqual(
-    rows('start', 'runs.csv').map((r) => r.disk),
-    ['vm-disk', 'hdd'].flatMap((disk) => Array(2 * 7).fill(disk)),
-  );
 });
 
 test('too few samples give an estimate and a horizon that makes the run conclusive', async () => {

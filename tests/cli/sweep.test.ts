@@ -76,7 +76,7 @@ test('a sweep resumes after Ctrl-C and matches an uninterrupted sweep', async ()
   let looks = 0;
   const argv = ['sweep', file, '--jobs', '1', '--out', join(folder, 'b'), ...AXES, '--seeds', '1'];
   const options = {
-    nowMs: () => looks++ * 3000,
+    nowMs: () => looks++ * 5000,
     interruptWhen: (err: string) => err.includes('2/6'),
   };
   const cut = await call(argv, options);

@@ -37,6 +37,9 @@ const DRAINED_TOKENS_MIN = 10;
 /** A bucket drains if it was not full in this share of the run, and is near its lowest level. */
 const DRAINING = { ofRun: 1 / 3, ofDeepest: 0.8 } as const;
 
+/** In a run of this length, the first calls cannot start a countdown. */
+export const UNTHROTTLED_RUN_NS_MIN = 3e9;
+
 export class ClientState {
   readonly kind: ClientKind;
   readonly member: number;
@@ -71,6 +74,11 @@ export class ClientState {
     const readyNs = Math.max(nowNs, Math.ceil(this.#fullNs - slackNs));
     this.#followDrain(nowNs);
     this.#fullNs = Math.max(this.#fullNs, nowNs) + tokenNs;
+    const { process } = this.kind;
+    const drainsForLong =
+      this.#fullNs - nowNs >= DRAINED_TOKENS_MIN * tokenNs &&
+      this.#fullNs - this.#lastFullNs >= DRAINING.ofRun * Math.max(nowNs, UNTHROTTLED_RUN_NS_MIN);
+    if (process !== null && (readyNs > nowNs || drainsForLong)) process.demand.wasThrottled = true;
     return readyNs;
   }
 

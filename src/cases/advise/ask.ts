@@ -6,14 +6,12 @@ import { remedyName } from '../../explain/remedies/remedy-text.ts';
 import { explain } from '../../explain/reruns/explain.ts';
 import { pointOf } from '../../explain/reruns/outcome.ts';
 import { questionOf } from '../../judge/cluster/subjects.ts';
-import { expectedWork } from '../../run/budgets.ts';
 import type { Study } from '../../run/study.ts';
 import { withSeeds } from '../../scenario/derived/counts.ts';
 import { profilesByName } from '../../scenario/disks/named.ts';
 import type { ReadCase } from '../read.ts';
 import type { AskedCase } from '../study/asked-case.ts';
 import { decidingCase } from '../study/deciding-case.ts';
-import { followedBy } from '../study/outlook.ts';
 import type { AdviceCandidate, AdviceEffort } from './ranking.ts';
 import { adviseOn } from './ranking.ts';
 import type { Advice } from './result.ts';
@@ -27,9 +25,6 @@ export interface AdviceOptions extends AdviceEffort {
   /** The ranking takes many more runs than the remedy. */
   readonly onRemedy?: (remedy: TriedRemedy) => void;
 }
-
-/** For the waiting time. */
-const LIKELY_SEEDS = 3.5;
 
 /** Explains a case with one replication, without a budget of events. */
 export async function diagnosisOf({ scenario, read }: AskedCase, study: Study): Promise<Diagnosis> {
@@ -52,20 +47,10 @@ export async function askAdvice(
   study: Study,
 ): Promise<Advice> {
   const { name } = given.scenario;
-  const changes = standardWhatIfs(given.scenario, profilesByName).length;
-  // About half of the changes help. Without `samplesAlways`, most answers sample one pair.
-  const sampled = effort.samplesAlways ? (1 + changes) / 2 : 1.5;
-  const likelyRuns = (1 + changes) * (effort.seeds ?? LIKELY_SEEDS) + sampled * effort.uncertainty;
-  const before = followedBy(study, likelyRuns * expectedWork(given.scenario));
-  before.expect?.(expectedWork(given.scenario));
-  const { asked } = await decidingCase(
-    { ...given, scenario: withSeeds(given.scenario, 1) },
-    before,
-  );
-  const diagnosis = await diagnosisOf(asked, before);
+  const { asked } = await decidingCase({ ...given, scenario: withSeeds(given.scenario, 1) }, study);
+  const diagnosis = await diagnosisOf(asked, study);
   if (diagnosis.trial?.remedy) onRemedy?.(diagnosis.trial.remedy);
   const { scenario } = asked;
-  study.expect?.(likelyRuns * expectedWork(scenario));
   const possible: AdviceCandidate[] = [];
   const impossible: Advice['impossible'][number][] = [];
   for (const change of changesOf(scenario, diagnosis)) {

@@ -6,7 +6,6 @@ import type { ConstantValues, DecidingConstant } from '../../judge/statistics/co
 import type { Goal } from '../../judge/verdicts/goal-changes.ts';
 import { judgeSides } from '../../judge/verdicts/judge-sides.ts';
 import { BASELINE } from '../../report/cases/summary-cases.ts';
-import { expectedWork } from '../../run/budgets.ts';
 import type { RunResult } from '../../run/result.ts';
 import type { Study } from '../../run/study.ts';
 import { withSeeds } from '../../scenario/derived/counts.ts';
@@ -60,7 +59,6 @@ async function sampleRuns(
 ): Promise<Sampled> {
   const scenarios = [scenario, ...candidates.map((candidate) => candidate.scenario)];
   const samples = candidates.length === 0 ? [] : constantSamples(scenarios, count);
-  study.expect?.(samples.length * scenarios.length * expectedWork(scenario));
   const runs = await runUnderConstants(scenarios, samples, 'sampling model constants', study);
   const ofScenario = (i: number) => runs.map((sample) => sample[i]);
   const after = candidates.map(({ change }, i) => [change, ofScenario(i + 1)] as const);

@@ -21,8 +21,18 @@ const IS_THE_CAUSE: ConditionResult = {
 /** Reruns do not run in parallel, so the other points of a large sweep are not explained. */
 const RERUN_POINTS_MAX = 24;
 
+/** A fault has killed the last replica of a component, which fails without a compaction too. */
+function isDownByFault({ faults }: Assessed['scenario'], { diagnosis }: PointSummary): boolean {
+  const kills = faults.filter(({ action }) => action.kind === 'kill');
+  return diagnosis.health.some(
+    ({ kind, outage }) =>
+      kind === 'processes' && kills.some(({ atNs }) => atNs === outage?.sinceNs),
+  );
+}
+
 function mayBeTheCause({ scenario, runs, point }: Assessed): boolean {
   return (
+    !isDownByFault(scenario, point) &&
     scenario.etcd.compactionAtNs !== undefined &&
     isMiss(verdictOf(point) ?? 'pass') &&
     decidingObjection(point)?.verdict !== 'inconclusive' &&

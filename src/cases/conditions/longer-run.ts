@@ -2,7 +2,7 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { processOf } from '../../../models/machine/index.ts';
-import type { Scenario } from '../../../spec/scenario/index.ts';
+import { componentOfProcess, type Scenario } from '../../../spec/scenario/index.ts';
 import { onSlowerCpusText } from '../../explain/causes/diagnosis.ts';
 import type { Assessed, Outcome } from '../../explain/reruns/outcome.ts';
 import { isUpper } from '../../judge/runs/expectation.ts';
@@ -89,13 +89,15 @@ export function onSlowerCpus(scenario: Scenario, factor = CPU_COST_FACTOR): Scen
   return { ...scenario, hosts };
 }
 
+function utilizationOf({ metrics }: RunResult, kind: 'cpu' | 'go-runtime'): number {
+  const own = metrics.resources.filter(({ limit }) => limit?.kind === kind);
+  return Math.max(0, ...own.map(({ utilization }) => utilization));
+}
+
 /** CPUs can idle during an outage, so their use is compared with the time outside it. */
-function uses({ metrics, health, simulatedNs }: RunResult, kind: 'cpu' | 'go-runtime'): boolean {
-  const outageNs = Math.max(0, ...health.map(({ outage }) => outage?.durationNs ?? 0));
-  const least = UTILIZATION_MIN * (1 - outageNs / simulatedNs);
-  return metrics.resources.some(
-    ({ limit, utilization }) => limit?.kind === kind && utilization >= least,
-  );
+function usesCpus(run: RunResult): boolean {
+  const outageNs = Math.max(0, ...run.health.map(({ outage }) => outage?.durationNs ?? 0));
+  return utilizationOf(run, 'cpu') >= UTILIZATION_MIN * (1 - outageNs / run.simulatedNs);
 }
 
 function highestMean(values: Float64Array, rows: number): number {
@@ -107,8 +109,12 @@ function highestMean(values: Float64Array, rows: number): number {
   return highest;
 }
 
-/** The highest share of a host's cores or of a CPU quota, if all processes peaked at once. */
-function peakCpuShare(scenario: Scenario, { metrics }: RunResult): number {
+/**
+ * The highest share of a host's cores, of a CPU quota or of the serial part of Go's runtime, if all
+ * processes peaked at once. That part is taken to peak as the CPU time of an API server does.
+ */
+function peakCpuShare(scenario: Scenario, run: RunResult): number {
+  const { metrics } = run;
   const shares: number[] = [];
   const coresOn = new Map<string, number>();
   for (const { name, field, labels, values } of metrics.series) {
@@ -118,6 +124,8 @@ function peakCpuShare(scenario: Scenario, { metrics }: RunResult): number {
     const peak = highestMean(values, Math.ceil(PEAK_NS / metrics.seriesIntervalNs));
     coresOn.set(process.host, (coresOn.get(process.host) ?? 0) + peak);
     shares.push(peak / process.cpuQuotaCores);
+    if (componentOfProcess(labels.instance) === 'kube-apiserver' && peak > 0)
+      shares.push((utilizationOf(run, 'go-runtime') * peak) / highestMean(values, values.length));
   }
   if (shares.length === 0) return Infinity;
   const ofHosts = scenario.hosts.map(({ name, cores }) => (coresOn.get(name) ?? 0) / cores);
@@ -125,8 +133,7 @@ function peakCpuShare(scenario: Scenario, { metrics }: RunResult): number {
 }
 
 function dependsOnCpu(scenario: Scenario, run: RunResult, { state }: Recovery): boolean {
-  if (!uses(run, 'cpu')) return false;
-  return state !== 'unharmed' || uses(run, 'go-runtime') || peakCpuShare(scenario, run) >= PEAK_MIN;
+  return usesCpus(run) && (state !== 'unharmed' || peakCpuShare(scenario, run) >= PEAK_MIN);
 }
 
 /** Undefined unless the runs recover, and slower CPUs could change that. Null if unfinished. */

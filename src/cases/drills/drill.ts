@@ -18,14 +18,13 @@ import { failoverHarm, judgeFailover, recoveryThresholds } from '../../judge/dri
 import { RECOVERY_WINDOW_NS } from '../../judge/runs/recovery/types.ts';
 import { verdictOf } from '../../judge/verdicts/objections.ts';
 import { exceedsFailover, impactOf } from '../../judge/verdicts/outcome.ts';
-import { EVENTS, expectedWork } from '../../run/budgets.ts';
+import { EVENTS } from '../../run/budgets.ts';
 import type { RunResult } from '../../run/result.ts';
 import type { ReadScenario, Study } from '../../run/study.ts';
 import { hasProbe, PROBE_SHARE } from '../../scenario/kubernetes/pod-probe.ts';
 import { withTimes } from '../conditions/longer-run.ts';
 import { withoutFaultWindows } from '../study/implied-slos.ts';
 import { judgeRuns } from '../study/judge.ts';
-import { DRILL_AT_S, drillSeconds, SETTLED_S } from '../study/outlook.ts';
 
 // Keeps the canaries' load off a small cluster that limits its probes. They write in a copy of each
 // run, with the same seed. Only their own records are taken from that copy.
@@ -61,6 +60,16 @@ export async function simulateUndisturbed(
       canaries: { ...copies[n].canaries!, leasesLostInCopy: lostCanaryLeases(copies[n]) },
     }));
   });
+}
+
+const DRILL_AT_S = 5;
+const WINDOW_S = RECOVERY_WINDOW_NS / NS_PER_S;
+/** The checks must hold for this long at the end of the run. */
+const SETTLED_S = 30;
+
+/** The length of a run in which all is quiet this long after the drill starts. */
+export function drillSeconds(quietS: number): number {
+  return DRILL_AT_S + WINDOW_S * Math.ceil((quietS + SETTLED_S) / WINDOW_S);
 }
 
 const SEEDS_MAX = 5;
@@ -181,10 +190,7 @@ async function runCase(
   // The length of a roll includes the start of each server, during which its clients list again.
   const quietS = drill.quietSeconds + (drill.kind === 'roll' ? 0 : relistS);
   let last = await attempt(Math.min(quietS, longestS));
-  if (last.failover.outcome === 'slow') {
-    study.expect?.(expectedWork(last.scenario, drillSeconds(longestS)));
-    last = await attempt(longestS);
-  }
+  if (last.failover.outcome === 'slow') last = await attempt(longestS);
   return graded(last);
 }
 

@@ -42,6 +42,7 @@ export class InProcessExecutor implements SweepExecutor {
     for (const [index, plan] of plans.entries()) {
       await yieldToEventLoop();
       if (signal.aborted) return;
+      if (listener.isKnown?.(index)) continue;
       const renderer = await rendererOf(plan);
       let run: Run | null = null;
       let result: RunResult;
@@ -159,6 +160,7 @@ export class AdaptiveExecutor implements SweepExecutor {
     await this.#threads.run(
       open.map((index) => plans[index]),
       {
+        isKnown: (i) => listener.isKnown?.(open[i]) ?? false,
         done: (i, result) => listener.done(open[i], result),
         progress: (i, progress) => listener.progress(open[i], progress),
         failed: (i, failure) => listener.failed(open[i], failure),
@@ -214,6 +216,11 @@ export class AdaptiveExecutor implements SweepExecutor {
     await new InProcessExecutor(!canGrow).run(
       plans,
       {
+        isKnown: (index) => {
+          const isKnown = listener.isKnown?.(index) ?? false;
+          if (isKnown) end(index);
+          return isKnown;
+        },
         progress: (index, progress) => {
           look(openWork - work[index] * fractionDone(progress));
           // Progress must not go back, so a run that may restart reports only its end.

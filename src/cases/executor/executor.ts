@@ -8,6 +8,7 @@ import type { RunPlan } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
 import type { BenchmarkRenderer } from '../../run/setup/build-kubernetes.ts';
 import { runStarter } from '../../run/start-run.ts';
+import { keyWithoutLimits, limitsText, withRaisedLimits } from '../../run/unbound-limits.ts';
 import { type HeapGuard, OUT_OF_MEMORY } from './heap.ts';
 
 /** Receives run results in any order. `index` is the position in the list of plans. */
@@ -21,6 +22,8 @@ export interface RunListener {
   note(text: string): void;
   /** Reports a short status of each worker, for the progress line. */
   workers(texts: readonly string[]): void;
+  /** Asked before a run starts. True if the listener has found its result, so it is skipped. */
+  isKnown?(index: number): boolean;
 }
 
 export interface SweepExecutor {
@@ -127,6 +130,35 @@ export interface Stored {
   readonly simulated: number;
 }
 
+/** The finished runs of a batch whose plans differ in their rate limits. */
+class Neighbours {
+  readonly #plans: readonly RunPlan[];
+  readonly #store: RunStore;
+  readonly #families: readonly string[];
+  /** By plan. The results themselves stay in the store. */
+  readonly #keys = new Map<number, string>();
+
+  constructor(plans: readonly RunPlan[], store: RunStore) {
+    this.#plans = plans;
+    this.#store = store;
+    this.#families = new Set(plans.map(limitsText)).size > 1 ? plans.map(keyWithoutLimits) : [];
+  }
+
+  add(index: number, { key }: RunResult): void {
+    if (this.#families.length > 0) this.#keys.set(index, key);
+  }
+
+  /** Null unless the limits that this plan raises never bound in a finished run. */
+  resultOf(index: number): RunResult | null {
+    const plan = this.#plans[index];
+    const [other, key] =
+      [...this.#keys].findLast(([one]) => this.#families[one] === this.#families[index]) ?? [];
+    if (other === undefined || key === undefined || plan.verify) return null;
+    const run = this.#store.load(key);
+    return run && withRaisedLimits(run, this.#plans[other].scenario, plan);
+  }
+}
+
 /** Number of store lookups between yields to signal handlers. */
 const PLANS_PER_TURN = 50;
 
@@ -178,13 +210,23 @@ export class StoredExecutor implements SweepExecutor {
       }
     }
     const groups = [...waiting.values()];
+    const distinct = groups.map(([first]) => plans[first]);
+    const neighbours = new Neighbours(distinct, this.#store);
     await this.#inner.run(
-      groups.map(([first]) => plans[first]),
+      distinct,
       {
+        isKnown: (index) => {
+          const result = neighbours.resultOf(index);
+          if (result === null) return false;
+          this.#store.save(result);
+          for (const planned of groups[index]) give(planned, result, true);
+          return true;
+        },
         done: (index, result) => {
           if (!result.interrupted) {
             this.#store.save(result);
             this.#simulated++;
+            neighbours.add(index, result);
           }
           for (const planned of groups[index]) give(planned, result, planned !== groups[index][0]);
         },

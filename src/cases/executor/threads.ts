@@ -138,6 +138,7 @@ export class ThreadExecutor implements SweepExecutor {
     const lane = async (): Promise<void> => {
       while (next < plans.length && !signal.aborted) {
         const index = next++;
+        if (listener.isKnown?.(index)) continue;
         let result: RunResult | null;
         try {
           result = await threads.run(

@@ -19,7 +19,6 @@ import { withinAutoLimits } from '../../scenario/resolve/horizon.ts';
 import type { SpentCredits } from '../conditions/condition.ts';
 import { longerRun, mayFailLater, recoveryOnSlowerCpus } from '../conditions/longer-run.ts';
 import { type AskedCase, changedCase, withHorizon } from './asked-case.ts';
-import { workOfCases } from './outlook.ts';
 import { autoSteps, hasEnoughSeeds, withAutoSeeds, withEnoughSeeds } from './seeds.ts';
 import { type CaseJudge, rankOf, worstCase } from './worst-case.ts';
 
@@ -92,7 +91,6 @@ export async function lastingCase(given: AskedCase, study: Study): Promise<Lasti
     }
     if (longer === asked) break;
     asked = longer;
-    study.expect?.(workOfCases([asked.scenario]));
     found = await withItsSeeds(asked.scenario, study);
   }
   return { asked, found };
@@ -127,7 +125,12 @@ function isWorse(one: Assessed, other: Assessed): boolean {
   return false;
 }
 
-export async function decidingCase(given: AskedCase, study: Study): Promise<DecidedCase> {
+/** Without `explains`, a case that fails gets no run that could only add a fact. */
+export async function decidingCase(
+  given: AskedCase,
+  study: Study,
+  explains = true,
+): Promise<DecidedCase> {
   const judge: CaseJudge<LastingCase> = {
     under: ({ asked }, { apply }) => lastingCase(changedCase(asked, apply), study),
     found: ({ found }) => found,
@@ -139,7 +142,8 @@ export async function decidingCase(given: AskedCase, study: Study): Promise<Deci
     judge,
     study,
   );
-  const onSlowerCpus = await recoveryOnSlowerCpus(worst.found, study);
+  const isSettled = !explains && verdictOf(worst.found.point) === 'fail';
+  const onSlowerCpus = isSettled ? undefined : await recoveryOnSlowerCpus(worst.found, study);
   const all = { ...given.assessment, ...assessment, ...(onSlowerCpus && { onSlowerCpus }) };
   const asked = Object.keys(all).length === 0 ? worst.asked : { ...worst.asked, assessment: all };
   return { asked, found: worst.found, credits };

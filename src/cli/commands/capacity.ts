@@ -50,6 +50,7 @@ export interface CapacityCommandOptions
     PlanFlags {
   readonly vary?: string;
   readonly tier?: string;
+  readonly details?: boolean;
 }
 
 function capacityCommand(
@@ -68,6 +69,7 @@ function capacityCommand(
     const result = await askCapacity(questions, {
       ...planOptions(options, study),
       tier: options.tier,
+      details: options.details,
       onNarrowed: bracketPrinter(io),
       onEstimate: (one) => io.err(beforeFullRuns(one, capacityEstimateLine)),
       onTried: (point) => tried.push(point),

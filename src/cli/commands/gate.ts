@@ -23,6 +23,7 @@ import {
 } from '../../compare/gate/text/ci.ts';
 import { InvalidScenario, UserError } from '../../host/errors.ts';
 import { shownOptions } from '../../import/benchmark/redaction/shown-settings.ts';
+import { NODES_MAX } from '../../run/budgets.ts';
 import { PROFILES } from '../../scenario/kubernetes/bundled-profiles.ts';
 import type { CommandLine } from '../arguments/command-line.ts';
 import { type InputFlags, readGateInputs } from '../files/gate/inputs.ts';
@@ -35,7 +36,6 @@ import {
   type Finish,
   formatOption,
   integerBetween,
-  NODES_MAX,
   percentOf,
   SEEDS_MAX,
   seedText,

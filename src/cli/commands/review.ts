@@ -12,6 +12,7 @@ import type { ReviewedDrill } from '../../plan/review/result.ts';
 import { caseLines } from '../../report/cases/report.ts';
 import { clusterLine } from '../../report/cluster-description.ts';
 import { jsonText } from '../../report/manifest.ts';
+import { NODES_MAX } from '../../run/budgets.ts';
 import { type TakesBenchmarks, withClusters } from '../flags/benchmarks.ts';
 import {
   detailsOption,
@@ -20,7 +21,6 @@ import {
   type Finish,
   formatOption,
   integerBetween,
-  NODES_MAX,
   seedText,
   setOption,
   withExecutor,

@@ -23,6 +23,7 @@ import { sizeFile } from '../../plan/size/table.ts';
 import { sizeEstimateLine } from '../../plan/size/text/screen.ts';
 import { beforeFullRuns } from '../../plan/text/declined.ts';
 import { jsonText } from '../../report/manifest.ts';
+import { NODES_MAX } from '../../run/budgets.ts';
 import type { ReadScenario } from '../../run/study.ts';
 import { podCount } from '../../scenario/derived/counts.ts';
 import { initTemplate } from '../../scenario/help/template.ts';
@@ -39,7 +40,6 @@ import {
   examples,
   type Finish,
   integerBetween,
-  NODES_MAX,
   placesOf,
   withExecutor,
   withPlaces,

@@ -1,9 +1,10 @@
 /** The flags of every command that takes a kube-burner or ClusterLoader2 configuration. */
 
 import { type Command, Option } from 'commander';
+import { NODES_MAX } from '../../run/budgets.ts';
 import { PROFILES } from '../../scenario/kubernetes/bundled-profiles.ts';
 import { Benchmarks, isBundledCluster, isScenario } from '../files/benchmarks.ts';
-import { collect, integerBetween, NODES_MAX, splitOverrides } from './options.ts';
+import { collect, integerBetween, splitOverrides } from './options.ts';
 
 // Finds the settings that say how much a bundled cluster holds and does. Its hosts follow them.
 

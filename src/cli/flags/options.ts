@@ -18,7 +18,6 @@ const SEED_LENGTH_MAX = 200;
 /** The maximum of the field `kubernetes.grow`. */
 const GROW_MAX = 100_000;
 export const JOBS_MAX = 256;
-export const NODES_MAX = 100_000;
 export const SEEDS_MAX = 10_000;
 
 /** Waits for the command, prints its reply and remembers its exit code. */

@@ -2,36 +2,13 @@
 
 import type { RunListener, SweepExecutor } from '../../cases/executor/executor.ts';
 import { NO_STORE, type RunStore, StoredExecutor } from '../../cases/executor/executor.ts';
-import { expectedWork } from '../../run/budgets.ts';
-import { fractionDone, type RunProgress } from '../../run/create-run.ts';
+import type { RunProgress } from '../../run/create-run.ts';
 import type { RunFailure } from '../../run/failure.ts';
 import type { RunPlan } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
 import type { Executed, RunBatch } from '../../run/study.ts';
 import type { Io } from '../terminal/io.ts';
-import { formatDuration, ProgressDisplay } from '../terminal/progress.ts';
-
-/** Work is counted in the unit of `expectedWork`. */
-export class Waiting {
-  readonly display: ProgressDisplay;
-  #done = 0;
-  #expected = 0;
-
-  constructor(io: Io, ifLong?: (leftMs: number) => string) {
-    this.display = new ProgressDisplay(io, '', ifLong);
-  }
-
-  /** This much work is likely to follow. It replaces what was expected before. */
-  expect(work: number): void {
-    this.#expected = this.#done + work;
-  }
-
-  /** `planned` is what remains of the runs that are certain. */
-  advance(work: number, planned: number, detail: string): void {
-    this.#done += work;
-    this.display.update(this.#done, detail, Math.max(this.#expected, this.#done + planned));
-  }
-}
+import { BatchProgress, CommandProgress } from './run-progress.ts';
 
 export interface ExecuteOptions extends RunBatch {
   /** The caller closes it. */
@@ -41,69 +18,7 @@ export interface ExecuteOptions extends RunBatch {
   /** Stops all runs soon after one has had more events. */
   readonly eventsMax?: number;
   /** The progress of the whole command. */
-  readonly waiting?: Waiting;
-}
-
-/** Abbreviates a count: 1234567 becomes '1.2 M'. */
-function compact(value: number): string {
-  if (value >= 1e9) return `${(value / 1e9).toFixed(1)} G`;
-  if (value >= 1e6) return `${(value / 1e6).toFixed(1)} M`;
-  if (value >= 1e3) return `${(value / 1e3).toFixed(0)} k`;
-  return value.toFixed(0);
-}
-
-const WORKERS_SHOWN = 4;
-
-class Tracker {
-  readonly #waiting: Waiting;
-  readonly #elapsedMs: () => number;
-  readonly #work: readonly number[];
-  readonly #total: number;
-  readonly #fractions: number[];
-  readonly #events: number[];
-  readonly #sums = { done: 0, work: 0, events: 0 };
-
-  constructor(waiting: Waiting, plans: readonly RunPlan[], io: Io) {
-    const startMs = io.nowMs();
-    this.#elapsedMs = () => io.nowMs() - startMs;
-    this.#waiting = waiting;
-    this.#work = plans.map((plan) => expectedWork(plan.scenario));
-    this.#total = this.#work.reduce((sum, work) => sum + work, 0);
-    this.#fractions = plans.map(() => 0);
-    this.#events = plans.map(() => 0);
-  }
-
-  /** Status text of each remote worker; empty for local runs. */
-  workers: readonly string[] = [];
-
-  /** Takes the bar off the screen, unless these were all runs. Returns whether some remain. */
-  pauseAfter(finished: number): boolean {
-    if (finished < this.#work.length) this.#waiting.display.stop();
-    return finished < this.#work.length;
-  }
-
-  update(index: number, position: RunProgress, isReused: boolean): void {
-    const { nowNs, eventCount, reported } = position;
-    const fraction = fractionDone(position);
-    const sums = this.#sums;
-    sums.done += Number(fraction >= 1) - Number(this.#fractions[index] >= 1);
-    const gained = (fraction - this.#fractions[index]) * this.#work[index];
-    sums.work += gained;
-    if (!isReused) sums.events += eventCount - this.#events[index];
-    this.#fractions[index] = fraction;
-    this.#events[index] = eventCount;
-    // A stored run takes no time, so it says nothing about the speed.
-    if (isReused) return;
-    const { done, work, events } = sums;
-    const rate = events / Math.max(0.001, this.#elapsedMs() / 1000);
-    const parts = [`${done}/${this.#work.length} runs`, `${compact(rate)} events/s`];
-    if (reported !== undefined && this.#work.length === 1)
-      parts[0] = `${reported.label}, ${formatDuration(nowNs / 1e6)} simulated`;
-    parts.push(...this.workers.slice(0, WORKERS_SHOWN));
-    const hidden = this.workers.length - WORKERS_SHOWN;
-    if (hidden > 0) parts.push(`and ${hidden} more`);
-    this.#waiting.advance(gained, this.#total - work, parts.join(', '));
-  }
+  readonly progress?: CommandProgress;
 }
 
 /** Collects the results and failures of runs. */
@@ -111,7 +26,7 @@ class Collector implements RunListener {
   readonly #results = new Map<number, RunResult>();
   readonly #failures = new Map<number, RunFailure>();
   readonly #options: ExecuteOptions;
-  readonly #tracker: Tracker;
+  readonly #tracker: BatchProgress;
   readonly #onFailure: (failure: RunFailure) => void;
   readonly #stop: AbortController;
   readonly note: (text: string) => void;
@@ -119,7 +34,7 @@ class Collector implements RunListener {
 
   constructor(
     options: ExecuteOptions,
-    tracker: Tracker,
+    tracker: BatchProgress,
     onFailure: (failure: RunFailure) => void,
     note: (text: string) => void,
     stop: AbortController,
@@ -174,10 +89,9 @@ export async function execute(
   signal: AbortSignal,
   io: Io,
 ): Promise<Executed> {
-  const { waiting = new Waiting(io), label } = options;
-  const progress = waiting.display;
-  progress.label = label;
-  const tracker = new Tracker(waiting, plans, io);
+  const { progress: ofCommand = new CommandProgress(io), label } = options;
+  const progress = ofCommand.display;
+  const tracker = new BatchProgress(ofCommand, plans, label);
   const executor = new StoredExecutor(options.shared, options.store ?? NO_STORE);
   const stop = new AbortController();
   const onAbort = (): void => {

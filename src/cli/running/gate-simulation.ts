@@ -25,18 +25,12 @@ export class GateSimulation extends GateScenarios implements Study {
   /** Ctrl-C is caught only from the first run on, so that it can end a wait for standard input. */
   #runner: Runner | undefined;
   #unlock: (() => void) | undefined;
-  /** The work that was announced since the last run. */
-  #expected: number | undefined;
   #kept: SimulatedSides | undefined;
 
   constructor(flags: SimulationFlags, io: Io) {
     super(flags);
     this.#flags = flags;
     this.#io = io;
-  }
-
-  expect(work: number): void {
-    this.#expected = work;
   }
 
   async simulate(
@@ -50,8 +44,6 @@ export class GateSimulation extends GateScenarios implements Study {
     const isShort = executor === undefined && scenarios.every(needsNoThread);
     const options = { jobs: jobs ?? (isShort ? 1 : undefined), executor, store: memoryStore() };
     this.#runner ??= new Runner(options, this.#io);
-    if (this.#expected !== undefined) this.#runner.expect(this.#expected);
-    this.#expected = undefined;
     return this.#runner.simulate(scenarios, label, antithetic);
   }
 

@@ -17,7 +17,8 @@ import { resultsByPoint } from '../../run/start-run.ts';
 import type { Executed, RerunPlan, Study } from '../../run/study.ts';
 import type { CommandLine } from '../arguments/command-line.ts';
 import type { CommandIo, Io } from '../terminal/io.ts';
-import { type ExecuteOptions, execute, Waiting } from './execute.ts';
+import { type ExecuteOptions, execute } from './execute.ts';
+import { CommandProgress } from './run-progress.ts';
 
 // Tells the user that runs take minutes, and which command answers nearly the same sooner.
 
@@ -65,10 +66,9 @@ export function quickerCommand(typed: CommandLine, plans: readonly RunPlan[]): Q
   return { line: typed.with({ nodes: Math.ceil(nodes / NODES_DIVISOR) }), lacks: 'nodes' };
 }
 
-function longRunText(leftMs: number, quicker?: Quicker): string {
-  const time = `wavetank: this takes about ${Math.round(leftMs / 60_000)} more minutes`;
-  if (quicker === undefined) return `${time}\n`;
-  return `${time}. Quicker, with ${LACKS[quicker.lacks]}:\n  ${quicker.line.text}\n`;
+function longRunText(quicker?: Quicker): string {
+  if (quicker === undefined) return '';
+  return `wavetank: this takes long. Quicker, with ${LACKS[quicker.lacks]}:\n  ${quicker.line.text}\n`;
 }
 
 type RunnerIo = Io & Partial<Pick<CommandIo, 'typed'>>;
@@ -90,7 +90,7 @@ export class Runner implements Study {
   readonly #interrupts: Interrupts;
   /** Its threads keep their optimized code and snapshots between runs. */
   #executor: SweepExecutor | undefined;
-  readonly #waiting: Waiting;
+  readonly #progress: CommandProgress;
   /** The runs that are being made. */
   #plans: readonly RunPlan[] = [];
   readonly #startMs: number;
@@ -99,9 +99,9 @@ export class Runner implements Study {
     this.#options = options;
     this.#io = io;
     this.#startMs = io.nowMs();
-    this.#waiting = new Waiting(io, (leftMs) => {
+    this.#progress = new CommandProgress(io, () => {
       const typed = io.typed?.();
-      return longRunText(leftMs, typed && quickerCommand(typed, this.#plans));
+      return longRunText(typed && quickerCommand(typed, this.#plans));
     });
     this.#interrupts = io.interrupts(() => undefined);
   }
@@ -116,10 +116,6 @@ export class Runner implements Study {
     return { wallSeconds, executor: this.#executor?.name ?? '' };
   }
 
-  expect(work: number): void {
-    this.#waiting.expect(work);
-  }
-
   /** After Ctrl-C, it returns what has finished. */
   async execute(
     plans: readonly RunPlan[],
@@ -129,7 +125,7 @@ export class Runner implements Study {
     if (this.#executor === undefined) tuneCompiler();
     this.#executor ??= await createExecutor({ jobs, executor });
     this.#plans = plans;
-    const options = { shared: this.#executor, store, waiting: this.#waiting, ...given };
+    const options = { shared: this.#executor, store, progress: this.#progress, ...given };
     return execute(plans, options, this.#interrupts.signal, this.#io);
   }
 

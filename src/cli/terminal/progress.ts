@@ -15,10 +15,10 @@ const STEPS = 1_000;
 const POSITION_EVERY_MS = 250;
 /** Before this, the speed is that of unoptimized code, and would predict several times too much. */
 const ESTIMATE_AFTER_MS = 3_000;
-/** A job is long if this much remains. */
-const LONG_MS = 180_000;
-/** A job is called long only once, so that waits for a steadier speed. */
-const WARM_MS = 5_000;
+/** A remaining time needs this share of the work, and a recent speed this close to the mean. */
+const ESTIMATE_FROM = { share: 0.05, speedRatio: 1.3 } as const;
+/** A job is long if it has taken this time, or is known to. */
+const LONG_MS = 90_000;
 
 interface Position {
   readonly ms: number;
@@ -41,40 +41,51 @@ function oneLine(text: string): string {
 export class ProgressDisplay {
   readonly #io: Io;
   /** Names the current step. */
-  label: string;
+  #label: string;
   readonly #startMs: number;
   #nextMs: number;
   /** The first non-zero progress. Estimates start here, as building a cluster can take minutes. */
   #moved: Position | null = null;
   /** The positions of the later half of the time since then. */
-  readonly #recent: Position[] = [];
+  #recent: Position[] = [];
   #bar: cliProgress.SingleBar | null = null;
 
-  #ifLong: ((leftMs: number) => string) | undefined;
+  #barHasSize = false;
+  #ifLong: (() => string) | undefined;
 
-  constructor(io: Io, label: string, ifLong?: (leftMs: number) => string) {
+  /** `ifLong` gives a text that is printed once if the job is long. */
+  constructor(io: Io, label: string, ifLong?: () => string) {
     this.#ifLong = ifLong;
     this.#io = io;
-    this.label = label;
+    this.#label = label;
     this.#startMs = io.nowMs();
     this.#nextMs = this.#startMs + (io.errColumns > 0 ? BAR_AFTER_MS : LINE_AFTER_MS);
   }
 
-  /** `detail` is a few words such as '3/15 runs, 1.2 M events/s'. The `total` may change. */
-  update(done: number, detail: string, total = 1): void {
-    const nowMs = this.#io.nowMs();
-    const now = { ms: nowMs, done };
+  /** Starts the next step of the job, which has its own speed. */
+  begin(label: string): void {
+    this.#label = label;
+    this.#moved = null;
+    this.#recent = [];
+  }
+
+  /** `done` is a share, and `detail` a few words. `scope` follows the remaining time. */
+  update(done: number, detail: string, scope = ''): void {
+    const now = { ms: this.#io.nowMs(), done };
     if (done > 0) this.#note(now);
-    if (nowMs < this.#nextMs) return;
-    const [moved, from] = [this.#moved ?? now, this.#recent[0] ?? now];
-    const speedSince = (start: Position): number => (done - start.done) / (nowMs - start.ms) || 0;
-    // A slow step, such as a burst, is not the speed of the rest.
-    const speed = Math.max(speedSince(from), speedSince(moved));
-    const leftMs = speed > 0 ? (total - done) / speed : 0;
-    if (leftMs >= LONG_MS && nowMs - moved.ms >= WARM_MS) this.#tellLong(leftMs);
-    const isKnown = leftMs > 0 && nowMs - moved.ms >= ESTIMATE_AFTER_MS;
-    const left = isKnown ? `, ${formatDuration(leftMs)} to go` : '';
-    this.#show(nowMs, detail + left, total > 0 ? done / total : 0);
+    if (now.ms < this.#nextMs) return;
+    const leftMs = this.#leftMs(now);
+    const left = leftMs > 0 ? `, ${formatDuration(leftMs)} to go${scope}` : '';
+    this.#show(now.ms, detail + left, done, leftMs);
+  }
+
+  /** 0 until the speed has settled. */
+  #leftMs({ ms, done }: Position): number {
+    const [moved, from] = [this.#moved, this.#recent[0]];
+    if (moved === null || ms - moved.ms < ESTIMATE_AFTER_MS || done < ESTIMATE_FROM.share) return 0;
+    const [mean, recent] = [moved, from].map((start) => (done - start.done) / (ms - start.ms));
+    const isSettled = Math.max(mean, recent) <= ESTIMATE_FROM.speedRatio * Math.min(mean, recent);
+    return isSettled && recent > 0 ? (1 - done) / recent : 0;
   }
 
   /** The speed is that of the later half, because code gets faster as V8 optimizes it. */
@@ -92,20 +103,23 @@ export class ProgressDisplay {
       this.#show(nowMs, `${formatDuration(nowMs - this.#startMs)}, ${detail}`);
   }
 
-  #show(nowMs: number, detail: string, fraction?: number): void {
+  #show(nowMs: number, detail: string, fraction?: number, leftMs = 0): void {
+    if (nowMs - this.#startMs + leftMs >= LONG_MS) this.#tellLong();
     if (this.#io.errColumns > 0) {
       this.#nextMs = nowMs + BAR_EVERY_MS;
-      this.#bar ??= this.#startBar(fraction !== undefined);
+      if (this.#barHasSize !== (fraction !== undefined)) this.stop();
+      this.#barHasSize = fraction !== undefined;
+      this.#bar ??= this.#startBar(this.#barHasSize);
       this.#bar.update(Math.floor((fraction ?? 0) * STEPS), { detail: oneLine(detail) });
     } else {
       this.#nextMs = nowMs + LINE_EVERY_MS;
       const share = fraction === undefined ? '' : `${Math.floor(fraction * 100)} %, `;
-      this.#io.err(`${oneLine(`${this.label}: ${share}${detail}`)}\n`);
+      this.#io.err(`${oneLine(`${this.#label}: ${share}${detail}`)}\n`);
     }
   }
 
-  #tellLong(leftMs: number): void {
-    const text = this.#ifLong?.(leftMs);
+  #tellLong(): void {
+    const text = this.#ifLong?.();
     this.#ifLong = undefined;
     if (!text) return;
     this.stop();
@@ -124,7 +138,7 @@ export class ProgressDisplay {
 
   #startBar(hasSize: boolean): cliProgress.SingleBar {
     const bar = new cliProgress.SingleBar({
-      format: `${oneLine(this.label)}${hasSize ? ' {bar} {percentage} %' : ''} | {detail}`,
+      format: `${oneLine(this.#label)}${hasSize ? ' {bar} {percentage} %' : ''} | {detail}`,
       barsize: Math.max(10, Math.min(30, this.#io.errColumns - 60)),
       barCompleteChar: '█',
       barIncompleteChar: '░',

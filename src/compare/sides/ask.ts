@@ -1,6 +1,6 @@
 /** Simulates the settings of a comparison with the same seeds, and compares each with the first. */
 
-import { isAntitheticSeed, sumAll } from '../../../engine/core/index.ts';
+import { isAntitheticSeed } from '../../../engine/core/index.ts';
 import { withCompactionTried } from '../../cases/conditions/compaction.ts';
 import type { AskedSide } from '../../cases/sides.ts';
 import { decidedSides, isStored, simulatedSet } from '../../cases/sides.ts';
@@ -11,7 +11,7 @@ import { spentByOthers } from '../../cases/study/other-cases.ts';
 import { autoSteps, seedSteps, withEnoughSeeds } from '../../cases/study/seeds.ts';
 import { pointOf } from '../../explain/reruns/outcome.ts';
 import type { ScenarioPoint } from '../../judge/figures/measured.ts';
-import { expectedWork, isCheap } from '../../run/budgets.ts';
+import { isCheap } from '../../run/budgets.ts';
 import type { Study } from '../../run/study.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { withSeeds } from '../../scenario/derived/counts.ts';
@@ -166,12 +166,8 @@ export async function compareSettings(
     ({ sets, parts, findings }) => {
       const isDecided =
         parts.every((one) => knowsWhatMoved(sets, one)) && sets.slice(1).every(hasVerdicts);
-      if (isDecided) return true;
-      onOpen?.(findings);
-      // A comparison that is still open usually takes all its seeds.
-      const left = scenarios[0].replications - sets[0].points[0].runs.length;
-      study.expect?.(left * sumAll(scenarios.map((one) => expectedWork(one))));
-      return false;
+      if (!isDecided) onOpen?.(findings);
+      return isDecided;
     },
   );
   if (limits && fixed === undefined)

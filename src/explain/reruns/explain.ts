@@ -9,7 +9,6 @@
 import type { ChangedSetting } from '../../../spec/scenario/index.ts';
 import { hasRecovered } from '../../judge/runs/recovery/recovery.ts';
 import { decidingObjection, failsByForecast } from '../../judge/verdicts/objections.ts';
-import { expectedWork, LIKELY_RERUNS } from '../../run/budgets.ts';
 import type { Study } from '../../run/study.ts';
 import type { Cause, LoadCause } from '../causes/cause.ts';
 import { settingName } from '../causes/changed-settings.ts';
@@ -203,8 +202,6 @@ export async function explain(
   const isOpen = hasMisses(subject.point) && !failsByForecast(subject.point);
   const original = isOpen ? originalOf(subject) : undefined;
   if (original === undefined) return diagnosis;
-  const likelyReruns = Math.min(LIKELY_RERUNS, budgetEvents / original.run.eventCount);
-  study.expect?.(likelyReruns * expectedWork(original.scenario));
   const reruns = new Reruns(original, study, budgetEvents);
   let inquiry = new Inquiry(reruns, subject);
   let tried = await inquiry.run();

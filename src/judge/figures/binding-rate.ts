@@ -30,11 +30,11 @@ interface Wait {
 }
 
 /** Before its last attempt, a pod that was tried again waited for a node, not for the scheduler. */
-function waitOf(pod: PodReport): Wait[] {
+function waitOf(pod: PodReport): Wait | null {
   const fromNs = pod.stagesNs[pod.attempts > 1 ? POPPED : QUEUED];
   const toNs = boundNs(pod);
-  if (fromNs === null || toNs === null) return [];
-  return [{ fromNs, scheduledNs: pod.stagesNs[SCHEDULED] ?? toNs, toNs }];
+  if (fromNs === null || toNs === null) return null;
+  return { fromNs, scheduledNs: pod.stagesNs[SCHEDULED] ?? toNs, toNs };
 }
 
 /** The largest group of waits that has no pause, ordered by their start. */
@@ -53,7 +53,7 @@ function largestBacklog(waits: readonly Wait[]): readonly Wait[] {
 
 function backlogOf({ timeline, metrics }: RunResult): readonly Wait[] | null {
   const measured = selectSegments(metrics.segments);
-  const waits = (timeline?.pods ?? []).flatMap(waitOf);
+  const waits = (timeline?.pods ?? []).map(waitOf).filter((one) => one !== null);
   const backlog = largestBacklog(waits.filter(({ toNs }) => toNs > measured.fromNs));
   return backlog.length < BACKLOG_PODS_MIN ? null : backlog;
 }

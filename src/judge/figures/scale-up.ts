@@ -40,7 +40,9 @@ function stageNs({ stagesNs }: PodReport, stage: PodStage): number | null {
 }
 
 function timesOf(pods: readonly PodReport[], stage: PodStage): number[] {
-  return pods.flatMap((pod) => stageNs(pod, stage) ?? []).sort((a, b) => a - b);
+  const index = podStages.indexOf(stage);
+  const times = pods.map(({ stagesNs }) => stagesNs[index]).filter((atNs) => atNs !== null);
+  return times.sort((a, b) => a - b);
 }
 
 /** The later half leaves out what a rate limit lets through at once. */

@@ -63,8 +63,11 @@ function relativeSpread(
   tallies: Tallies,
   { fromNs, toNs }: WindowSelection,
 ): number | null {
-  const names = new Set(tallies.map(({ name, labels }) => metricText(name, labels)));
-  const own = series.filter(({ name, labels }) => names.has(metricText(name, labels)));
+  const names = new Set(tallies.map(({ name }) => name));
+  const texts = new Set(tallies.map(({ name, labels }) => metricText(name, labels)));
+  const own = series.filter(
+    ({ name, labels }) => names.has(name) && texts.has(metricText(name, labels)),
+  );
   const counts = own.filter((column) => column.field === 'count');
   const means = own.filter((column) => column.field === 'mean');
   const rows: { count: number; sum: number }[] = [];

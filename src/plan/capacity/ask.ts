@@ -7,11 +7,9 @@
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { ResultSet } from '../../cases/store/result-set.ts';
 import { measureOnce } from '../../cases/study/judge.ts';
-import { followedBy, workOfDrills } from '../../cases/study/outlook.ts';
 import { demandOf } from '../../explain/demand/demand.ts';
 import { nodeCount } from '../../judge/cluster/node-count.ts';
 import type { Axes } from '../../judge/figures/measured.ts';
-import { expectedWork } from '../../run/budgets.ts';
 import type { Study } from '../../run/study.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { valueText } from '../../scenario/syntax/quantity.ts';
@@ -19,7 +17,6 @@ import type { PlannerOptions } from '../confirm.ts';
 import { type Decline, isDecline, whyNotScaled } from '../demand/declines.ts';
 import { modelOf, scaleModelOf, withoutLimits } from '../demand/estimate.ts';
 import type { ScaleModel } from '../demand/scale-model.ts';
-import { simulatedDrills } from '../failover.ts';
 import type { Supply } from '../limits/growth.ts';
 import { holds } from '../limits/limits.ts';
 import { planTier } from '../limits/managed.ts';
@@ -62,12 +59,12 @@ export interface Tried {
 export interface CapacityOptions extends PlannerOptions {
   /** A managed provider's tier. The default is the smallest that holds the start of the range. */
   readonly tier?: string;
+  /** Also searches for what breaks beyond the limit of a disk or a link. */
+  readonly details?: boolean;
   /** Gets the estimate, or the reason why a growing cluster has none, before the full runs. */
   readonly onEstimate?: (estimate: EstimatedCapacity | Decline) => void;
   readonly onTried?: (point: Tried) => void;
 }
-
-const LIKELY_RUNS = { searched: 13, estimated: 4, ladder: 7 } as const;
 
 /** A provider's limits are counts and sizes, so two short runs at full size can stand in. */
 async function measuredModel(question: Question, options: PlannerOptions): Promise<ScaleModel> {
@@ -119,19 +116,6 @@ async function intervalOf(
   return estimate?.intervalAround(searched.capacity) ?? byRuns(searched, uncertainty, study);
 }
 
-/** For the waiting time. With an estimate, a search needs few runs, and confirms a smaller plan. */
-function workOfSearch(
-  { range, scenarioAt }: Question,
-  estimate: CapacityEstimate | undefined,
-  { failover }: PlannerOptions,
-): number {
-  if (estimate === undefined) return LIKELY_RUNS.searched * expectedWork(scenarioAt(range.low));
-  const atLimit = scenarioAt(inRange(range, estimate.limit));
-  const planned = scenarioAt(inRange(range, estimate.largest(holds)));
-  const drills = workOfDrills(simulatedDrills(planned, failover), planned);
-  return LIKELY_RUNS.estimated * expectedWork(atLimit) + drills;
-}
-
 /** Finds the limit by full runs, then the plan, and then what lies beyond the limit. */
 async function search(
   question: Question,
@@ -142,19 +126,16 @@ async function search(
   const { path, range, also, isClockError } = question;
   const { study } = options;
   const estimate = isDecline(found) ? undefined : found;
-  const ofRun = expectedWork(question.scenarioAt(range.low));
-  const ofLadder = question.isStorage ? LIKELY_RUNS.ladder * ofRun : 0;
-  const beforeLadder = { ...options, study: followedBy(study, ofLadder) };
-  study.expect?.(workOfSearch(question, estimate, options) + ofLadder);
-  const searched = await searchLimit(question, beforeLadder, estimate?.hint);
+  const searched = await searchLimit(question, options, estimate?.hint);
   const second = also === '' ? {} : Object.fromEntries([also.split(/=(.*)/s)]);
   for (const [value, { scenario }] of searched.judged)
     options.onTried?.({ axes: { ...second, [path]: valueText(range, value) }, scenario });
   const corrected = searched.atGood ? estimate?.correctedBy(demandOf(searched.atGood)) : estimate;
   const interval = await intervalOf(question, searched, corrected, study);
   const start = await plannedValue(question, supply, searched, corrected);
-  const planned = start && (await confirmedPlan(question, start, beforeLadder));
-  const hasLadder = !isClockError && needsLadder(question, searched);
+  const planned = start && (await confirmedPlan(question, start, options));
+  const isWanted = options.details === true || searched.capacity.good === null;
+  const hasLadder = isWanted && !isClockError && needsLadder(question, searched);
   const ladder = hasLadder ? await ladderOf(question, searched, study) : [];
   const value = isClockError ? null : (planned?.value ?? null);
   const conditions = value === null ? [] : await conditionalPlans(question, searched, value, study);

@@ -1,6 +1,5 @@
 /** Estimates at which value of the varied field a growing cluster reaches each limit. */
 
-import type { Scenario } from '../../../spec/scenario/index.ts';
 import { constantSamples } from '../../cases/study/constants.ts';
 import type { ClusterDemand } from '../../explain/demand/demand.ts';
 import { clusterOf } from '../../explain/demand/lookups.ts';
@@ -12,7 +11,7 @@ import { GROW_PATH } from '../../scenario/kubernetes/grow.ts';
 import { type Range, valueText } from '../../scenario/syntax/quantity.ts';
 import { NOISE } from '../confirm.ts';
 import { type Decline, ESTIMATE_ERROR, whyNotShrunk } from '../demand/declines.ts';
-import { diskSettings, SHRUNK_NODES, shrunkRuns } from '../demand/estimate.ts';
+import { diskSettings, SHRUNK_NODES, type SmallRuns, shrunkRuns } from '../demand/estimate.ts';
 import { underConstants } from '../demand/prices.ts';
 import { demandAt, type ScaleModel } from '../demand/scale-model.ts';
 import { diskOf, FSYNC_P99_SECONDS_MAX } from '../limits/disk.ts';
@@ -46,7 +45,7 @@ function nodeLine({ range, scenarioAt }: Question): { atZero: number; slope: num
 }
 
 /** The same small runs as `size` makes, or the reason why there are none. */
-export function shrunkRunsOf(question: Question): Scenario[] | Decline {
+export function shrunkRunsOf(question: Question): SmallRuns | Decline {
   const { path, range, scenarioAt, scaleWorkload } = question;
   const [lowest, highest] = endsOfRange(question);
   const decline = whyNotShrunk(highest);
@@ -67,7 +66,8 @@ export function shrunkRunsOf(question: Question): Scenario[] | Decline {
   if (!today && (hasNames || (isCrowded && !scaleWorkload))) return { reason: 'fixed pods' };
   // A disk that is slower than any that `size` offers stays, because it changes the demand.
   const disk = diskOf(lowest).fsyncP99Seconds <= FSYNC_P99_SECONDS_MAX ? diskSettings('gp3') : [];
-  return shrunkRuns(values.map((value) => scenarioAt(value, [...disk, `${path}=${value}`])));
+  return (set = []) =>
+    shrunkRuns(values.map((value) => scenarioAt(value, [...disk, ...set, `${path}=${value}`])));
 }
 
 /** A busy disk batches its writes, so it slows a cluster down but does not stop it. */

@@ -235,7 +235,7 @@ export interface SearchedCapacity extends CapacityFacts {
   readonly realLatency?: ErrorFactors;
   /** If the values are the p99 of a disk: its fsync times at the plan, or else at the limit. */
   readonly fsync?: { readonly p99Seconds: number; readonly medianSeconds: number };
-  /** For a disk or a link: from where each harm occurs. Otherwise it is empty. */
+  /** For a disk or a link: from where each harm occurs. It needs `details`, if a value passes. */
   readonly ladder: readonly Rung[];
   /** The conditions under which the plan fails, each with the value that passes there. */
   readonly conditions: readonly ConditionalPlan[];

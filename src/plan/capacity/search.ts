@@ -1,23 +1,29 @@
 /** Finds the limit of `wavetank capacity` by full runs. */
 
 import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
+import { memberRttNs } from '../../../models/network/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { type Judged, judgeTrial, ONE_RUN, usualSeeds } from '../../cases/study/judge.ts';
+import { isUpper } from '../../judge/runs/expectation.ts';
+import { POD_STARTUP_METRIC } from '../../judge/runs/pods.ts';
 import { offeredWork } from '../../judge/runs/work.ts';
 import { headroomOf } from '../../judge/verdicts/headroom.ts';
 import type { PointResults } from '../../judge/verdicts/point-results.ts';
 import { BURST_PODS, MISSING_PODS_MAX, podWork } from '../../judge/verdicts/point-verdict.ts';
+import { estimateOf } from '../../judge/verdicts/thresholds.ts';
 import { EVENTS, eventsOf } from '../../run/budgets.ts';
 import { driven } from '../../run/study.ts';
 import { GROW_PATH } from '../../scenario/kubernetes/grow.ts';
 import { valueText } from '../../scenario/syntax/quantity.ts';
 import type { PlannerOptions } from '../confirm.ts';
+import { diskOf } from '../limits/disk.ts';
 import type { Capacity, CapacityRange } from '../search/range.ts';
 import {
-  bisected,
+  byFullRuns,
   type SearchHint,
   type SearchStep,
   searchByPrediction,
+  type TrialResult,
 } from '../search/search.ts';
 import { observedHeadroom } from './bottleneck.ts';
 import type { Searched } from './interval.ts';
@@ -36,6 +42,22 @@ function excessBacklog(
   const offered = offeredWork(pods);
   const notYetDue = WORK_DEADLINE_NS / (horizonNs - warmupNs);
   return waiting / offered - Math.min(notYetDue, Math.max(MISSING_PODS_MAX, BURST_PODS / offered));
+}
+
+function isSlower(one: Scenario, other: Scenario): boolean {
+  return (
+    diskOf(one).fsyncP99Seconds > diskOf(other).fsyncP99Seconds ||
+    memberRttNs(one) > memberRttNs(other)
+  );
+}
+
+function strainOf({ thresholds }: PointResults): number {
+  const limits = thresholds.filter(
+    ({ unit, operator, limit }) => unit === 's' && isUpper(operator) && limit > 0,
+  );
+  // A pod's start has a large fixed part, so it is near its limit with any disk.
+  const ofCalls = limits.filter(({ metric }) => !metric.startsWith(POD_STARTUP_METRIC));
+  return Math.max(0, ...ofCalls.map((one) => (estimateOf(one) ?? 0) / one.limit));
 }
 
 /** A coarse search spends seeds on inconclusive values only if they span more than this factor. */
@@ -129,10 +151,14 @@ export async function searchLimit(
   };
   // No utilization predicts when a compaction holds up a cluster, and a probe ends before that.
   const isByWaits = question.isStorage && scenarioAt(low).kubernetes !== null;
+  const worsens = isByWaits && low > 0 && isSlower(scenarioAt(high), scenarioAt(low));
   const search = (): Promise<Capacity> => {
     if (method !== 'bisect' && !isByWaits) return predicted(range, judge, hint);
-    const verdictAt = async (value: number) => (await judge({ value, length: 'full' })).verdict;
-    return bisected(method === 'bisect' ? range : byRatio(range), verdictAt);
+    const resultAt = async (value: number): Promise<Pick<TrialResult, 'verdict' | 'strain'>> => {
+      const { verdict, summary } = await judge({ value, length: 'full' });
+      return { verdict, strain: strainOf(summary) };
+    };
+    return byFullRuns(method === 'bisect' ? range : { ...byRatio(range), worsens }, resultAt);
   };
   for (;;) {
     judged.clear();

@@ -4,7 +4,8 @@
  * same model. Those of the built-in profiles are shipped in profile-models.json.
  */
 
-import { hashText, NS_PER_S } from '../../../engine/core/index.ts';
+import { hashText, NS_PER_MS, NS_PER_S } from '../../../engine/core/index.ts';
+import { memberRttNs } from '../../../models/network/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { withTimes } from '../../cases/conditions/longer-run.ts';
 import { judgeRuns } from '../../cases/study/judge.ts';
@@ -17,14 +18,17 @@ import { nodeCount } from '../../judge/cluster/node-count.ts';
 import { isLatencyLimit } from '../../judge/runs/expectation.ts';
 import { bottlenecksOf, SATURATED } from '../../judge/verdicts/headroom.ts';
 import { missingPods } from '../../judge/verdicts/point-verdict.ts';
-import { constantsOf } from '../../run/constants.ts';
 import type { ReadScenario, Study } from '../../run/study.ts';
 import { MODEL_REVISION } from '../../run/version.ts';
 import { canonicalScenario } from '../../scenario/derived/canonical.ts';
 import { podCount } from '../../scenario/derived/counts.ts';
+import { hasProduction } from '../../scenario/kubernetes/grow-nodes.ts';
+import { readProduction } from '../../scenario/kubernetes/profile-use.ts';
 import { withoutCompaction } from '../../scenario/resolve/compaction.ts';
 import { PODS, perNodeOf } from '../../scenario/short-names/running-pods.ts';
+import { demandOfChanged } from './changed-demand.ts';
 import { type Decline, WORKLOADS_MIN, whyPodsStay, whyWorkloadsDiffer } from './declines.ts';
+import { constantsIn } from './prices.ts';
 import type { ScaleModel } from './scale-model.ts';
 
 export const SHRUNK_NODES = [20, 100] as const;
@@ -156,30 +160,62 @@ export function modelKey(runs: readonly Scenario[]): string {
 }
 
 export function modelOf(scenario: Scenario, [small, large]: readonly ClusterDemand[]): ScaleModel {
-  const constants = constantsOf(scenario).map(({ name, value }) => [name, value]);
-  return {
-    scenario,
-    constants: { ...Object.fromEntries(constants), ...scenario.constants },
-    small,
-    large,
-  };
+  return { scenario, constants: constantsIn(scenario), small, large };
 }
 
-/** The model of a built-in profile, which needs no run. */
-export async function shippedModel(runs: readonly Scenario[]): Promise<ScaleModel | undefined> {
+/** The small runs of a cluster, with further settings. */
+export type SmallRuns = (set?: readonly string[]) => readonly Scenario[];
+
+/** Takes back the figures by which `demandOfChanged` can carry a profile's model over. */
+const AS_SHIPPED = [
+  'kubernetes.production.podsPerNode',
+  'kubernetes.production.observed',
+  'kubernetes.controlPlane.distribution',
+  'kubernetes.controlPlane.platform',
+  'kubernetes.controlPlane.controlPlaneHardwareSpeed',
+  'network.peerRtt',
+].map((path) => `${path}=null`);
+/** A longer round trip can miss a threshold, which only the small runs show. */
+const SHIPPED_RTT_NS_MAX = 50 * NS_PER_MS;
+
+/** Only the small runs show which of the observed requests grow with the nodes. */
+function canCarryOver(scenario: Scenario): boolean {
+  if (!hasProduction(scenario.kubernetes) || memberRttNs(scenario) > SHIPPED_RTT_NS_MAX)
+    return false;
+  return readProduction(clusterOf(scenario).written.production).observed?.requests === undefined;
+}
+
+async function shippedDemands(
+  runs: readonly Scenario[],
+): Promise<readonly ClusterDemand[] | undefined> {
   const { default: all } = await import('./profile-models.json', { with: { type: 'json' } });
-  const shipped = (all as Record<string, readonly ClusterDemand[]>)[modelKey(runs)];
-  return shipped && modelOf(runs[0], shipped);
+  return (all as Record<string, readonly ClusterDemand[]>)[modelKey(runs)];
+}
+
+/** The model of a built-in profile, also with a cluster's own figures. It needs no run. */
+export async function shippedModel(runsWith: SmallRuns): Promise<ScaleModel | undefined> {
+  const runs = runsWith();
+  const same = await shippedDemands(runs);
+  if (same !== undefined) return modelOf(runs[0], same);
+  const [, scenario] = runs;
+  if (!canCarryOver(scenario)) return undefined;
+  const hasPods = scenario.asked?.set.includes(PODS.name);
+  const plain = runsWith([...(hasPods ? [`${PODS.name}=null`] : []), ...AS_SHIPPED]);
+  const changed = (await shippedDemands(plain))?.map((demand) =>
+    demandOfChanged(demand, { scenario: plain[1] }, { scenario }),
+  );
+  return changed && modelOf(runs[0], changed);
 }
 
 /** Returns the model, or the reason why there is none for the `full` cluster. */
 export async function scaleModelOf(
-  runs: readonly Scenario[],
+  runsWith: SmallRuns,
   full: Scenario,
   study: Study,
 ): Promise<ScaleModel | Decline> {
-  const shipped = await shippedModel(runs);
+  const shipped = await shippedModel(runsWith);
   if (shipped !== undefined) return shipped;
+  const runs = runsWith();
   const decline = whyPodsStay(full, runs[0]) ?? whyWorkloadsDiffer(full, runs[1]);
   return decline ?? simulatedModel(runs, study);
 }

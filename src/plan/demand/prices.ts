@@ -5,7 +5,13 @@ import { coldWorkNs, earlyColdWorkNs } from '../../../models/machine/index.ts';
 import type { ControlPlaneComponent, Scenario } from '../../../spec/scenario/index.ts';
 import { byComponent, type ClusterDemand, type DemandCause } from '../../explain/demand/demand.ts';
 import type { ConstantValues } from '../../judge/statistics/constant-samples.ts';
+import { constantsOf } from '../../run/constants.ts';
 import type { ScaleModel } from './scale-model.ts';
+
+export function constantsIn(scenario: Scenario): ConstantValues {
+  const defaults = constantsOf(scenario).map(({ name, value }) => [name, value]);
+  return { ...Object.fromEntries(defaults), ...scenario.constants };
+}
 
 // Scales the cost of waking an idle process. More jobs mean more wake-ups, but shorter idle times
 // and so cheaper ones; a process that is always busy has none.

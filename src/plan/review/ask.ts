@@ -8,24 +8,21 @@ import { answered, decidingCase } from '../../cases/study/deciding-case.ts';
 import { passedIfFarBelow } from '../../cases/study/few-samples.ts';
 import { lacksLimits } from '../../cases/study/implied-slos.ts';
 import { judgeOnce } from '../../cases/study/judge.ts';
-import { followedBy, workOfCases, workOfDrills } from '../../cases/study/outlook.ts';
 import type { PointSummary } from '../../explain/causes/diagnosis.ts';
 import { type Assessed, fails, regraded, resultOfRuns } from '../../explain/reruns/outcome.ts';
 import { questionOf } from '../../judge/cluster/subjects.ts';
 import { timerRules } from '../../judge/cluster/timers.ts';
-import { drillsOf, needsRun } from '../../judge/drills/drills.ts';
 import { faultCost, lostSeconds, type ReviewedService } from '../../judge/figures/fault-cost.ts';
 import { storeGrowth } from '../../judge/figures/store-of-run.ts';
 import { type Headroom, headroomOf } from '../../judge/verdicts/headroom.ts';
 import { verdictOf } from '../../judge/verdicts/objections.ts';
 import { leadingCase } from '../../report/cases/case.ts';
-import { EVENTS, expectedWork } from '../../run/budgets.ts';
 import type { Study } from '../../run/study.ts';
 import { wholeRun } from '../../scenario/derived/open-ended.ts';
 import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { scaleLoad } from '../demand/scale-load.ts';
 import { designCases, drillCases, reviewVerdict } from './cases.ts';
-import { type DrillChoices, REMEDY_ROUNDS, reviewDrills } from './drills.ts';
+import { type DrillChoices, reviewDrills } from './drills.ts';
 import { type ReviewFault, reviewFaults } from './faults.ts';
 import { designNotes, drillNotes } from './notes.ts';
 import type {
@@ -49,8 +46,6 @@ const WARMUP_MAX_S = 10;
 /** Time for etcd to elect a leader and serve the waiting requests. */
 const ELECTED_S = 5;
 const LOAD_FACTORS = [1, 2, 4];
-/** Drills of more expected work exceed the budget for remedies. */
-const QUICK_DRILLS_WORK = 3 * EVENTS.remedies;
 
 const CLUSTER_SERVICES: readonly ReviewedService[] = [
   { name: 'API calls', metric: 'rest_client_requests_total', countsFailures: true, isApi: true },
@@ -81,8 +76,7 @@ async function faultsAndDrills(
     ...run,
     repeat: run.set && options.commandFor?.(run.set, run.seed),
   });
-  const beforeFaults = followedBy(study, workOfFaults(scenario, options));
-  const drills = (await reviewDrills(scenario, options, beforeFaults)).map(repeatable);
+  const drills = (await reviewDrills(scenario, options, study)).map(repeatable);
   if (options.scope === 'drills') return { drills, hasOnlyDrills: true };
   options.onDrills?.(drills);
   const { faults, store } = await faultsOf(scenario, options, study);
@@ -110,26 +104,11 @@ async function withoutDrill(subject: Assessed, study: Study): Promise<PointSumma
   };
 }
 
-function workOfFaults(scenario: Scenario, { scope }: ReviewOptions): number {
-  const faults = scope === 'drills' ? 0 : reviewFaults(scenario).length;
-  return faults * expectedWork(scenario, CLUSTER_FAULT_S);
-}
-
-function expectedWorkOf(scenario: Scenario, options: ReviewOptions): number {
-  const { roll, tries } = options;
-  const drills = workOfDrills(drillsOf(scenario, roll).filter(needsRun), scenario);
-  // Only the drills show whether they are quick enough for remedies, so half of those count.
-  const remedyShare = tries === undefined ? Number(drills <= QUICK_DRILLS_WORK) / 2 : Number(tries);
-  const ofFaults = workOfFaults(scenario, options);
-  return workOfCases([scenario]) + (1 + remedyShare * REMEDY_ROUNDS) * drills + ofFaults;
-}
-
 export async function review(
   given: AskedCase,
   options: ReviewOptions,
   study: Study,
 ): Promise<ReviewResult> {
-  study.expect?.(expectedWorkOf(given.scenario, options));
   const own = given.scenario.availability ? undefined : await decidingCase(given, study);
   const subject = own && answered(own);
   const asWritten = subject && (await withoutDrill(subject, study));

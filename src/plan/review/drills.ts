@@ -9,11 +9,11 @@ import {
 } from '../../../spec/scenario/index.ts';
 import {
   type DrillRun,
+  drillSeconds,
   drillSettings,
   runDrill,
   validDrillSettings,
 } from '../../cases/drills/drill.ts';
-import { drillSeconds, followedBy, workOfDrills } from '../../cases/study/outlook.ts';
 import type { Remedy } from '../../explain/causes/cause.ts';
 import { failoverRemedies } from '../../explain/remedies/failover.ts';
 import { improve, type Progress } from '../../explain/reruns/improve.ts';
@@ -27,7 +27,7 @@ import {
 } from '../../judge/drills/drills.ts';
 import { compareOutcomes } from '../../judge/verdicts/outcome.ts';
 import { statusOf } from '../../report/cases/summary-cases.ts';
-import { EVENTS } from '../../run/budgets.ts';
+import { EVENTS, eventsOf } from '../../run/budgets.ts';
 import type { Study } from '../../run/study.ts';
 import type { DrillVariant, ReviewedDrill } from './result.ts';
 
@@ -47,8 +47,6 @@ interface Attempt extends DrillRun {
 }
 
 const ATTEMPTS_MAX = 4;
-/** For the waiting time: a drill usually runs this often with a remedy. */
-export const REMEDY_ROUNDS = 2;
 
 function longestSettings(drill: Drill, own: Scenario): string[] {
   return validDrillSettings(drill, drillSeconds(drill.lastsSeconds + RECOVERY_SECONDS_MAX), own);
@@ -142,20 +140,11 @@ export async function reviewDrills(
   const drills = drillsOf(own, choices.roll);
   if (own.kubernetes?.provider !== undefined)
     return drills.map((drill) => ({ drill: { ...drill, stops: undefined, obstacle: 'managed' } }));
-  const workOf = (some: readonly Drill[]): number => workOfDrills(some.filter(needsRun), own);
-  const triesAfter = (events: number): boolean => choices.tries ?? events <= EVENTS.remedies;
   const attempts: (Attempt | null)[] = [];
-  let events = 0;
-  for (const [i, drill] of drills.entries()) {
-    const beforeLater = followedBy(study, workOf(drills.slice(i + 1)));
-    const attempt = needsRun(drill) ? await attemptOf(drill, [], choices, beforeLater) : null;
-    attempts.push(attempt);
-    if (attempt === null) continue;
-    events += attempt.run.eventCount;
-    const likelyEvents = (events * workOf(drills)) / workOf(drills.slice(0, i + 1));
-    beforeLater.expect?.(triesAfter(likelyEvents) ? REMEDY_ROUNDS * workOf(drills) : 0);
-  }
-  const tries = triesAfter(events);
+  for (const drill of drills)
+    attempts.push(needsRun(drill) ? await attemptOf(drill, [], choices, study) : null);
+  const tries =
+    choices.tries ?? eventsOf(attempts.flatMap((one) => one?.run ?? [])) <= EVENTS.remedies;
   const reviewed: ReviewedDrill[] = [];
   for (const [i, drill] of drills.entries()) {
     const first = attempts[i];

@@ -11,6 +11,8 @@ export interface CapacityRange {
   readonly tolerance: number;
   /** Larger values are harder to pass and slower to simulate, so a search climbs from `low`. */
   readonly climbs?: boolean;
+  /** Larger values are harder to pass and as quick to simulate, so a search starts in between. */
+  readonly worsens?: boolean;
   /** The significant digits of the values that are tried. */
   readonly digits?: number;
 }

@@ -4,10 +4,11 @@
  *
  * Short probes measure the service demands, which predict the next value to try. Predictions and
  * probes only choose what to simulate. Full runs decide the direction, the safe end of the range
- * and the two values that bracket the limit. Without a prediction, or after a wrong one, it
- * bisects.
+ * and the two values that bracket the limit. A search over a delay has no probes, and predicts from
+ * the latencies of its full runs. Without a prediction, or after a wrong one, it bisects.
  */
 
+import { exp, log } from '../../../engine/core/index.ts';
 import type { OverallVerdict } from '../../../spec/scenario/index.ts';
 import type { RunLength } from '../../cases/study/judge.ts';
 import { driven } from '../../run/study.ts';
@@ -27,6 +28,8 @@ export interface TrialResult extends Pick<Usage, 'headroom'> {
   readonly isOverBudget?: boolean;
   /** If work piles up: the share of the load that is too much. It is negative below the limit. */
   readonly excess?: number;
+  /** The highest latency as a share of its limit. */
+  readonly strain?: number;
 }
 
 type Steps<T> = Generator<SearchStep, T, TrialResult>;
@@ -45,6 +48,10 @@ const WIDE_RATIO = 4;
 const SECOND_PROBE_SHARE = 1 / 16;
 /** A climbing search tries at most this many times the last passing value. */
 const CLIMB_RATIO = 4;
+/** If this many latencies have not found the limit, something else sets it. */
+const STRAIN_STEPS_MAX = 4;
+/** One latency predicts the next value up to this factor away. */
+const STRAIN_RATIO_MAX = 8;
 const DIGITS = 4;
 
 /** An estimate of the limit, and of the use at the low end of the range. */
@@ -61,19 +68,25 @@ export function searchByPrediction(range: CapacityRange, hint?: SearchHint): Ste
   return new LimitSearch(range, true).run(hint);
 }
 
-const byVerdict = (verdict: OverallVerdict): TrialResult => ({
-  verdict,
-  final: true,
-  headroom: [],
-});
+/** The search without probes. */
+export function byFullRuns(
+  range: CapacityRange,
+  resultAt: (value: number) => Promise<Pick<TrialResult, 'verdict' | 'strain'>>,
+): Promise<Capacity> {
+  const steps = new LimitSearch({ ...range, climbs: false }, false).run();
+  return driven(steps, async ({ value }) => ({
+    ...(await resultAt(value)),
+    final: true,
+    headroom: [],
+  }));
+}
 
 /** The search without probes and predictions. */
 export function bisected(
   range: CapacityRange,
   verdictAt: (value: number) => Promise<OverallVerdict>,
 ): Promise<Capacity> {
-  const steps = new LimitSearch({ ...range, climbs: false }, false).run();
-  return driven(steps, async ({ value }) => byVerdict(await verdictAt(value)));
+  return byFullRuns(range, async (value) => ({ verdict: await verdictAt(value) }));
 }
 
 class LimitSearch {
@@ -221,7 +234,8 @@ class LimitSearch {
 
   /** Finds a value that does not fail and sets the search direction. False if all fail. */
   *#findStart(): Steps<boolean> {
-    const { low, high, climbs } = this.#range;
+    const { low, high, climbs, worsens } = this.#range;
+    if (worsens) return yield* this.#startBetween();
     const proven = [...this.#known.values()]
       .filter(({ verdict, final }) => final && verdict === 'pass')
       .map(({ value }) => value)
@@ -242,6 +256,35 @@ class LimitSearch {
     this.#descending = false;
     this.#from = low;
     return false;
+  }
+
+  /** The ends of the range get a run only if the limit is near them. */
+  *#startBetween(): Steps<boolean> {
+    const { low, high } = this.#range;
+    let value = this.#middle(low, high) ?? low;
+    for (;;) {
+      const { verdict, strain = 0 } = yield* this.#try(value, 'full');
+      if (verdict === 'pass' || value === low) return this.#sides().passing.length > 0;
+      const easier = this.#rounded(value / Math.max(2, Math.min(STRAIN_RATIO_MAX, strain)));
+      value = easier > low && this.#known.size < STRAIN_STEPS_MAX ? easier : low;
+    }
+  }
+
+  /** Aims just below the value at which a latency reaches its limit; null if none predicts that. */
+  #byStrain({ value, strain = 0 }: Known, bad: Known | null): number | null {
+    if (strain <= 0 || strain >= 1 || this.#known.size > STRAIN_STEPS_MAX) return null;
+    const step = this.#stepRatio(0);
+    if (bad === null) {
+      const factor = Math.max(step, Math.min(STRAIN_RATIO_MAX, 1 / strain));
+      return Math.min(this.#range.high, this.#rounded(value * factor));
+    }
+    if ((bad.strain ?? 0) <= 1) return null;
+    const share = log(strain) / log(strain / (bad.strain ?? 1));
+    const limit = value * exp(share * log(bad.value / value));
+    const aim = this.#rounded(
+      Math.min(bad.value / step, Math.max(value * step, this.#justBelow(limit))),
+    );
+    return aim > value && aim < bad.value ? aim : null;
   }
 
   /** Returns the first failing value in search order, and the values before it. */
@@ -268,6 +311,7 @@ class LimitSearch {
     const last = passing[passing.length - 1].value;
     const middle = bad === null ? high : this.#middle(last, bad.value);
     if (middle === null || middle === last) return null;
+    if (this.#range.worsens) return this.#byStrain(passing[passing.length - 1], bad) ?? middle;
     if (this.#descending || !this.#predicts) return middle;
     const end = bad?.value ?? high;
     const inside = (x: number): number => {
@@ -303,7 +347,8 @@ class LimitSearch {
   }
 
   #rounded(x: number): number {
-    const value = Number(x.toPrecision(this.#range.climbs ? DIGITS - 1 : DIGITS));
+    const { climbs, digits = climbs ? DIGITS - 1 : DIGITS } = this.#range;
+    const value = Number(x.toPrecision(digits));
     return this.#range.whole ? Math.round(value) : value;
   }
 

@@ -23,6 +23,7 @@ import { atProvider } from '../providers/provider.ts';
 import { type Basis, candidateFor, tierOf } from './basis.ts';
 import { type SizeOptions, scenarioOn } from './question.ts';
 import { type Candidate, revised } from './revise.ts';
+import { shippedDrills } from './shipped-drills.ts';
 
 function isRaised({ settings }: Candidate, remedy: Remedy): boolean {
   return settings.some(({ setting }) => setting === remedy.setting);
@@ -44,7 +45,11 @@ function overrulingLimits(
   });
 }
 
-function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise<SteadyOutcome> {
+async function attemptOn(
+  plan: Candidate,
+  basis: Basis,
+  options: SizeOptions,
+): Promise<SteadyOutcome> {
   const { hosts, cores, memoryGiB } = plan.size;
   const tier = tierOf(plan, basis);
   const isTight = (tier ?? plan).fit === 'tight';
@@ -62,10 +67,14 @@ function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise
       ),
   };
   // A provider runs the hosts of a managed control plane, and their failovers.
-  const faults = isCluster && basis.managed === undefined ? { whole } : {};
+  const hasDrills = isCluster && basis.managed === undefined;
+  const isAuto = (options.failover ?? 'auto') === 'auto';
+  const shipped = hasDrills && isAuto ? await shippedDrills(plan, basis) : undefined;
+  const faults = hasDrills && !shipped ? { whole } : {};
   const budget = isCluster ? { seeds: options.seeds ?? 1, eventsMax: EVENTS.cluster } : {};
   const subject = { steady, ...faults, recoverySeconds: () => plan.recoverySeconds };
-  return simulatePlan(subject, { ...options, ...budget, asker: 'size' });
+  const outcome = await simulatePlan(subject, { ...options, ...budget, asker: 'size' });
+  return shipped && outcome.verdict === 'pass' ? { ...outcome, failovers: shipped } : outcome;
 }
 
 /**

@@ -10,7 +10,7 @@ import type { ReadScenario } from '../../run/study.ts';
 import { podCount } from '../../scenario/derived/counts.ts';
 import { costOf } from '../cost/cost.ts';
 import { type Decline, isDecline, whyNotScaled, whyNotShrunk } from '../demand/declines.ts';
-import { scaleModelOf, shippedModel, shrunkRuns } from '../demand/estimate.ts';
+import { scaleModelOf, shippedModel } from '../demand/estimate.ts';
 import { demandAt, type ScaleModel } from '../demand/scale-model.ts';
 import { type ManagedPlan, planTier } from '../limits/managed.ts';
 import { storeOn } from '../limits/store.ts';
@@ -22,7 +22,7 @@ import {
   type SizeQuestion,
   scenarioOn,
   sizeQuestion,
-  smallForms,
+  smallRunsOf,
 } from './question.ts';
 import { type ChangedPlan, type OtherSize, offerOf, orderedOf } from './result.ts';
 import type { Candidate } from './revise.ts';
@@ -49,7 +49,7 @@ function otherSizes(question: SizeQuestion): Promise<OtherSize[]> {
     const read: ReadScenario = (set) => question.read([setting, ...set]);
     const { thresholds } = question.goal;
     const asked = askedOf({ ...question, read, goal: { ...read([]), thresholds } });
-    const model = await shippedModel(shrunkRuns(smallForms(asked)));
+    const model = await shippedModel(smallRunsOf(asked));
     if (model === undefined) return undefined;
     const plan = candidateFor(demandAt(model, nodeCount(asked.goal)), asked);
     return {
@@ -65,8 +65,7 @@ export async function basisOf(read: ReadScenario, options: SizeOptions): Promise
   const canCompare = !question.contents && !whyNotShrunk(scenario);
   const asked = { ...question, scenario, others: canCompare ? await otherSizes(question) : [] };
   const model =
-    whyNotShrunk(scenario) ??
-    (await scaleModelOf(shrunkRuns(smallForms(question)), scenario, options.study));
+    whyNotShrunk(scenario) ?? (await scaleModelOf(smallRunsOf(question), scenario, options.study));
   if (isDecline(model)) return { ...asked, source: 'run', decline: model };
   const decline = whyNotScaled(model, scenario);
   if (decline === undefined) return { ...asked, source: 'model', model };

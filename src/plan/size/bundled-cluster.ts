@@ -20,7 +20,6 @@ import {
   profileSettings,
 } from '../../scenario/kubernetes/bundled-profiles.ts';
 import { hasProduction } from '../../scenario/kubernetes/grow-nodes.ts';
-import { profileUse } from '../../scenario/kubernetes/profile-use.ts';
 import { type ParseResult, parseScenario } from '../../scenario/parse-scenario.ts';
 import { volumeRates } from '../../scenario/resolve/disk-limits.ts';
 import { readPlain } from '../../scenario/syntax/document.ts';
@@ -29,13 +28,13 @@ import { layered } from '../../scenario/syntax/json-map.ts';
 import { printYaml } from '../../scenario/syntax/parse-manifest.ts';
 import { demandOfChanged } from '../demand/changed-demand.ts';
 import { isDecline } from '../demand/declines.ts';
-import { SHRUNK_NODES, shippedModel, shrunkRuns, simulatedModel } from '../demand/estimate.ts';
+import { SHRUNK_NODES, shippedModel, simulatedModel } from '../demand/estimate.ts';
 import { demandAt, type ScaleModel } from '../demand/scale-model.ts';
 import { profileOf } from '../other-profiles.ts';
 import { refusal } from '../refusal.ts';
 import { askedOf, candidateFor } from './basis.ts';
 import { HOST_SIZES, type HostPlan } from './hosts.ts';
-import { type SizeOptions, sizeQuestion, smallForms } from './question.ts';
+import { type SizeOptions, sizeQuestion, smallRunsOf } from './question.ts';
 
 /** A plan names the slowest disk that is enough, which is a poor baseline for a what-if. */
 const USUAL_DISK = 'gp3';
@@ -88,8 +87,8 @@ const OPTIONS: SizeOptions = {
 
 async function modelOf(profile: Profile): Promise<ScaleModel> {
   const question = sizeQuestion(readerOf(profile, SHRUNK_NODES[1]), OPTIONS);
-  const runs = shrunkRuns(smallForms(question));
-  const model = (await shippedModel(runs)) ?? (await simulatedModel(runs, OPTIONS.study));
+  const runs = smallRunsOf(question);
+  const model = (await shippedModel(runs)) ?? (await simulatedModel(runs(), OPTIONS.study));
   assert(!isDecline(model), `the profile ${profile} has no scale model`);
   return model;
 }
@@ -114,12 +113,8 @@ async function plansOf(
     const model = models.get(profile) ?? (await modelOf(profile));
     models.set(profile, model);
     const unchanged = set.length === 0 ? read([]) : parsed(profile, count, []).scenario;
-    const builtIn = unchanged?.kubernetes ?? cluster;
-    const demand = demandOfChanged(
-      demandAt(model, count),
-      profileUse(builtIn),
-      profileUse(cluster),
-    );
+    const [from, to] = [unchanged ?? asked.goal, asked.goal].map((one) => ({ scenario: one }));
+    const demand = demandOfChanged(demandAt(model, count), from, to);
     plans.push(
       candidateFor({ ...demand, pods: podCount(cluster) }, { ...asked, podSlots: undefined }),
     );

@@ -2,7 +2,7 @@
 
 import { clusterOf } from '../../explain/demand/lookups.ts';
 import { PRODUCTION_PROFILES } from '../../scenario/fields/production.ts';
-import { profileUse, readProduction } from '../../scenario/kubernetes/profile-use.ts';
+import { readProduction } from '../../scenario/kubernetes/profile-use.ts';
 import { demandOfChanged } from '../demand/changed-demand.ts';
 import { profileOf } from '../other-profiles.ts';
 import { type Basis, pricedFor } from './basis.ts';
@@ -24,19 +24,15 @@ function swingOf({ halved, doubled }: PlanInput): number {
 }
 
 export function rankedInputs({ demand }: Candidate, basis: Basis): PlanInput[] {
-  const profile = profileOf(basis.goal);
+  const scenario = basis.goal;
+  const profile = profileOf(scenario);
   if (profile === undefined || basis.managed) return [];
-  const cluster = clusterOf(basis.goal);
-  const production = readProduction(cluster.written.production);
+  const production = readProduction(clusterOf(scenario).written.production);
   const builtIn = readProduction(PRODUCTION_PROFILES[profile]);
-  const use = profileUse(cluster, production);
   const planWith = (name: InputName, factor: number): ChangedPlan => {
     const changed = { ...production, [name]: factor * production[name] };
-    const pods = demand.pods + demand.nodes * (changed.podsPerNode - production.podsPerNode);
-    return pricedFor(
-      { ...demandOfChanged(demand, use, profileUse(cluster, changed)), pods },
-      basis,
-    );
+    const [from, to] = [production, changed].map((one) => ({ scenario, production: one }));
+    return pricedFor(demandOfChanged(demand, from, to), basis);
   };
   return INPUTS.filter((name) => production[name] > 0 && production[name] < Infinity)
     .map((name) => ({

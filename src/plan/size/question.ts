@@ -25,6 +25,8 @@ import {
   forPlanning,
   LARGE_HOST,
   SHRUNK_NODES,
+  type SmallRuns,
+  shrunkRuns,
   withPodDensity,
 } from '../demand/estimate.ts';
 import { type ImpliedContents, impliedContents, withContents } from '../demand/implied-contents.ts';
@@ -203,17 +205,22 @@ function followsNodes({ kubernetes }: Scenario): boolean {
 export function smallForms(
   question: SizeQuestion,
   sizes: readonly number[] = SHRUNK_NODES,
+  set: readonly string[] = [],
 ): Scenario[] {
   const { goal } = question;
   const hosts = largeHosts(question);
   const formOf = (setting: string): Scenario =>
-    scenarioOn(hosts, question, [setting], hosts.size.hosts);
+    scenarioOn(hosts, question, [setting, ...set], hosts.size.hosts);
   if (followsNodes(goal))
     return sizes.map((count) => formOf(`kubernetes.nodeGroups[0].count=${count}`));
   const [nodes, { grow = 1 }] = [nodeCount(goal), clusterOf(goal)];
   const counts = nodes < sizes[0] ? [nodes, 3 * nodes] : sizes;
   const today = grow === 1 ? goal : question.read([`${GROW_PATH}=1`]);
   return counts.map((count) => formOf(`${GROW_PATH}=${shrinkFactor(today, count)}`));
+}
+
+export function smallRunsOf(question: SizeQuestion): SmallRuns {
+  return (set) => shrunkRuns(smallForms(question, SHRUNK_NODES, set));
 }
 
 /** The `kubernetes.grow` that gives a cluster about this many nodes. */

@@ -1,6 +1,7 @@
 /** A plan over time: the months in which a growing cluster needs a new order. */
 
 import { nodeCount } from '../../judge/cluster/node-count.ts';
+import { NODES_MAX } from '../../run/budgets.ts';
 import type { ReadScenario } from '../../run/study.ts';
 import { demandAt } from '../demand/scale-model.ts';
 import { refusal } from '../refusal.ts';
@@ -19,8 +20,6 @@ export interface GrowingCluster {
   /** YYYY-MM. */
   readonly from?: string;
 }
-
-const NODES_MAX = 100_000;
 
 /** YYYY-MM, some months later. */
 export function monthAfter(from: string, months: number): string {

@@ -23,17 +23,19 @@ const SERVERS = 3;
 /** Beside those for pods and their mounts. */
 const WATCHES = { node: 7, daemonSet: 3 } as const;
 
+export function watchesPerNode({ podsPerNode, mounts, daemonSets }: ProductionValue): number {
+  return WATCHES.node + WATCHES.daemonSet * daemonSets + podsPerNode * (1 + 2 * mounts);
+}
+
 export function profileBytesAt(production: ProductionValue, nodes: number): number {
-  const { crds, podsPerNode, mounts, daemonSets } = production;
-  const watches = WATCHES.node + WATCHES.daemonSet * daemonSets + podsPerNode * (1 + 2 * mounts);
   const objectBytes =
     operatorBytes(production, scaleOf(production, nodes).moreReleases) +
     nodes * objectBytesPerNode(production);
   return Math.round(
     RESIDENT.idle +
-      RESIDENT.crd * crds +
+      RESIDENT.crd * production.crds +
       RESIDENT.perObjectByte * objectBytes +
-      (RESIDENT.watch * nodes * watches) / SERVERS,
+      (RESIDENT.watch * nodes * watchesPerNode(production)) / SERVERS,
   );
 }
 

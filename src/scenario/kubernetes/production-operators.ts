@@ -99,13 +99,16 @@ function helmReleases(operators: number, more: number): number {
   return Math.ceil(operators / HELM.operatorsPerChart) * HELM.revisions + more;
 }
 
+/** The size of the operators' Helm releases. */
+export function releaseBytes({ operators }: ProductionValue, moreReleases: number): number {
+  return helmReleases(operators, moreReleases) * HELM.bytes;
+}
+
 /** The size of the operators' objects, without those of applications. */
-export function operatorBytes(
-  { operators, customResourceSize }: ProductionValue,
-  moreReleases: number,
-): number {
+export function operatorBytes(production: ProductionValue, moreReleases: number): number {
+  const { operators, customResourceSize } = production;
   const own = 2 * STORED.configs * STORED.configBytes + STORED.customResources * customResourceSize;
-  return operators * own + helmReleases(operators, moreReleases) * HELM.bytes;
+  return operators * own + releaseBytes(production, moreReleases);
 }
 
 /** `apps` is the number of Deployments. Each has one custom resource. */

@@ -15,7 +15,7 @@ import {
   REPLICAS,
   REPORT_BYTES,
 } from './production-facts.ts';
-import { HELM, OPERATOR_RATES, operatorBytes } from './production-operators.ts';
+import { HELM, OPERATOR_RATES, operatorBytes, releaseBytes } from './production-operators.ts';
 
 // What the add-ons of `kubernetes.production` keep in etcd beside their objects: the CRDs, and the
 // free pages that such large values leave. docs/models/add-ons.md has the source of each figure.
@@ -88,6 +88,10 @@ function writesOf(production: ProductionValue, nodes: number): Parts {
   };
 }
 
+function appliesOf({ operators, podsPerNode }: ProductionValue, nodes: number): number {
+  return OPERATOR_RATES.applies * operators + (2 * nodes * podsPerNode) / REPLICAS / RECONCILE_S;
+}
+
 function requestsOf(
   production: ProductionValue,
   nodes: number,
@@ -97,15 +101,13 @@ function requestsOf(
   const { operators, podsPerNode, mounts, crds, daemonSets, listsPerNode, agents } = production;
   const watches =
     crds + OPERATOR_RATES.watches * operators + nodes * podsPerNode * (1 + 2 * mounts);
-  const applies =
-    OPERATOR_RATES.applies * operators + (2 * nodes * podsPerNode) / REPLICAS / RECONCILE_S;
   const ofPods = FIXED_READS.podStart * writeFactor * podsPerSecond(production, nodes);
   return {
     fixed:
       writes +
       FIXED_READS.cluster +
       ofPods +
-      applies +
+      appliesOf(production, nodes) +
       nodes * listsPerNode +
       watches / WATCH_SECONDS,
     scaled:
@@ -172,16 +174,35 @@ export function scaleOf(production: ProductionValue, clusterNodes?: number): Sca
   };
 }
 
-/** The rates and the file of the scaled profile, at any node count. */
-export function scaledUse(production: ProductionValue, nodes: number) {
+/** Rates are per second, and sizes are those in etcd. */
+export interface ScaledUse {
+  readonly writes: number;
+  /** Most change nothing, but the API server does the work of a write. */
+  readonly applies: number;
+  readonly requests: number;
+  readonly podStarts: number;
+  readonly fileBytes: number;
+  /** Of all objects but the Secrets of Helm. */
+  readonly objectBytes: number;
+  readonly helmBytes: number;
+}
+
+/** The figures of the scaled profile, at any node count. */
+export function scaledUse(production: ProductionValue, nodes: number): ScaledUse {
   const { writeFactor, readFactor, moreReleases, fewerFreeBytes } = scaleOf(production, nodes);
   const writes = totalOf(writesOf(production, nodes), writeFactor);
+  const ofApps = (nodes * production.podsPerNode * production.helmReleaseSize) / REPLICAS;
+  const helmBytes = ofApps + releaseBytes(production, moreReleases);
   return {
     writes,
+    applies: appliesOf(production, nodes),
     requests: totalOf(requestsOf(production, nodes, writeFactor, writes), readFactor),
     podStarts: writeFactor * podsPerSecond(production, nodes),
     fileBytes:
       fileBytesOf(production, nodes, writes) + moreReleases * RELEASE_BYTES - fewerFreeBytes,
+    objectBytes:
+      nodes * objectBytesPerNode(production) + operatorBytes(production, moreReleases) - helmBytes,
+    helmBytes,
   };
 }
 

@@ -1,25 +1,26 @@
 /** Estimates what a cluster's production profile uses from its fields, without a run. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
-import { totalNodes } from '../derived/counts.ts';
 import { type ProductionValue, productionGroup } from '../fields/production.ts';
 import { parseDiskProfile } from '../reader/profile.ts';
 import { Reader } from '../reader/read.ts';
 import { treeOf } from '../syntax/document.ts';
 import { ProblemList } from '../syntax/problem.ts';
-import { profileBytesAt } from './calibration.ts';
-import { objectBytesPerNode, scaledUse } from './production-scale.ts';
+import { watchesPerNode } from './calibration.ts';
+import { OPERATOR_RATES } from './production-operators.ts';
+import { type ScaledUse, scaledUse } from './production-scale.ts';
 
-export interface ProfileUse {
-  /** Per second. */
-  readonly writes: number;
-  readonly requests: number;
-  readonly podStarts: number;
-  /** The size of etcd's file. */
-  readonly fileBytes: number;
-  /** The stored size of the nodes and their applications. */
-  readonly objectBytes: number;
-  readonly apiServerBytes: number;
+export interface ProfileUse extends ScaledUse {
+  readonly appPods: number;
+  readonly watches: number;
+  readonly crds: number;
 }
+
+/**
+ * What one pod's life leaves in etcd's file: its Events, and its revisions until a compaction. The
+ * profile's file has those of its own churn, with Events that last an hour.
+ */
+const OF_POD = { eventBytes: 12_000, eventSeconds: 3600, revisions: 9, revisionSeconds: 600 };
 
 export function readProduction(written: unknown): ProductionValue {
   const problems = new ProblemList();
@@ -37,12 +38,20 @@ export function readProduction(written: unknown): ProductionValue {
 /** The cluster must have a profile. */
 export function profileUse(
   cluster: KubernetesScenario,
+  nodes: number,
   production = readProduction(cluster.written.production),
 ): ProfileUse {
-  const nodes = totalNodes(cluster.nodeGroups);
+  const use = scaledUse(production, nodes);
+  const ownStarts = (nodes * production.podsPerNode * NS_PER_S) / production.podLifetime;
+  const eventSeconds = cluster.apiServer.eventTtlNs / NS_PER_S;
+  const moreBytes =
+    OF_POD.eventBytes * (use.podStarts * eventSeconds - ownStarts * OF_POD.eventSeconds) +
+    OF_POD.revisions * production.podSize * OF_POD.revisionSeconds * (use.podStarts - ownStarts);
   return {
-    ...scaledUse(production, nodes),
-    objectBytes: nodes * objectBytesPerNode(production),
-    apiServerBytes: profileBytesAt(production, nodes),
+    ...use,
+    fileBytes: use.fileBytes + Math.max(0, moreBytes),
+    appPods: nodes * production.podsPerNode,
+    watches: nodes * watchesPerNode(production) + OPERATOR_RATES.watches * production.operators,
+    crds: production.crds,
   };
 }

@@ -78,12 +78,17 @@ function placeOf(setting: NamedSetting, ordered: readonly NamedSetting[]): numbe
  * Short names that stand together are sorted, so that their order does not matter. Only one that
  * others depend on moves ahead of a field, because a field can replace the list that a name adds
  * to. A repeated name has its last value, and sets again what a field has replaced in between.
+ * If that value is null, the name is taken back.
  */
 export function inOrder(settings: readonly NamedSetting[]): NamedSetting[] {
-  const ordered: NamedSetting[] = [];
+  let ordered: NamedSetting[] = [];
   for (const setting of settings) {
     const { short } = setting;
     const first = ordered.findIndex((one) => short && one.short === short);
+    if (first >= 0 && setting.value.kind === 'scalar' && setting.value.isNull) {
+      ordered = ordered.filter((one) => one.short !== short);
+      continue;
+    }
     if (first < 0 || short?.isCumulative) {
       ordered.splice(placeOf(setting, ordered), 0, setting);
       continue;

@@ -1,8 +1,7 @@
 /** Runs the drills for the settings that matter only while a host stops or fails. */
 
 import type { Scenario } from '../../../../spec/scenario/index.ts';
-import { drillFields } from '../../../cases/drills/drill.ts';
-import { drillSeconds } from '../../../cases/study/outlook.ts';
+import { drillFields, drillSeconds } from '../../../cases/drills/drill.ts';
 import { uncheckedFacts } from '../../../judge/drills/client-impact.ts';
 import {
   casesOf,

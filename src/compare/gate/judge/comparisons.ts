@@ -4,7 +4,6 @@ import type { Scenario } from '../../../../spec/scenario/index.ts';
 import type { RunVariant } from '../../../cases/conditions/condition.ts';
 import { simulateUndisturbed } from '../../../cases/drills/drill.ts';
 import { pendingPods } from '../../../judge/verdicts/headroom-changes.ts';
-import { expectedWork } from '../../../run/budgets.ts';
 import type { Study } from '../../../run/study.ts';
 import { type ComparisonCheck, changeCheck, stepDurations } from '../../sides/checks.ts';
 import { type SimulatedSide, summarizedSide } from '../../sides/side.ts';
@@ -54,8 +53,6 @@ export class Comparisons {
   readonly #proposal: Proposal;
   readonly #study: ChangeStudy;
   readonly #options: GateOptions;
-  /** For the waiting time: the exercises after the current one. */
-  exercisesLeft = 0;
 
   constructor(proposal: Proposal, study: ChangeStudy, options: GateOptions) {
     this.#proposal = proposal;
@@ -121,8 +118,6 @@ export class Comparisons {
   ): Promise<SimulatedSide[]> {
     const { exercise } = trial;
     const scenarios = versions.map((changes) => this.#scenarioOf(trial, changes));
-    const ofOne = trial.seeds * expectedWork(scenarios[0]);
-    this.#study.expect?.((scenarios.length + 2 * this.exercisesLeft) * ofOne);
     const all = await simulateUndisturbed(this.#study, scenarios, `gate, ${exercise.kind}`);
     const axes: SimulatedSide['axes'] = comparesFigures(exercise)
       ? { ...trial.variant?.axes }

@@ -314,7 +314,6 @@ class Judge {
         : exercisesOf(this.#proposal, this.#study, open).filter(({ kind }) => !done.has(kind));
     let queue = remaining();
     for (let exercise = queue.shift(); exercise; exercise = queue.shift()) {
-      this.#comparisons.exercisesLeft = queue.length;
       const finding = await this.#run(exercise, open, found.some(isProof));
       const { comparison, note } = finding;
       found.push(finding);

@@ -98,13 +98,13 @@ function verdictOf(found: FoundCapacity): Answer['verdict'] {
 /** How far the limit can be from a real one; '' if the margin of the hosts says that. */
 function errorText(found: FoundCapacity): string {
   const { row, recovery } = found;
-  const { realLatency, ladder = [] } = runsOf(found);
+  const { realLatency } = runsOf(found);
   const { low, high } = realLatency ?? {};
   if (recovery)
     return `As a margin, the runs with the fault had CPUs ${recovery.cpuFactor} times as slow.`;
   if (low && high)
     return `Real p99 of write latency: ${roughly(low)} to ${roughly(high)} times the simulated.`;
-  return ladder.length > 0 && row.good ? 'The error of this limit is not measured.' : '';
+  return realLatency && row.good && row.bad ? 'The error of this limit is not measured.' : '';
 }
 
 function spreadText({ row, plan }: FoundCapacity): string {

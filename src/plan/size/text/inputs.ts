@@ -3,6 +3,7 @@
 import { NS_PER_S } from '../../../../engine/core/index.ts';
 import { formatDuration, sentences } from '../../../host/format.ts';
 import { type Table, table } from '../../../report/answer.ts';
+import { CRD } from '../../../scenario/kubernetes/production-facts.ts';
 import type { PlanCost } from '../../cost/cost.ts';
 import { needText, numberText, roughly } from '../../text/plan-text.ts';
 import { type NearOffer, weightOf } from '../hosts.ts';
@@ -35,7 +36,8 @@ export const INPUT_WORDS: Readonly<Record<InputName, InputWords>> = {
   },
   crds: {
     label: 'CRDs',
-    format: numberText,
+    format: (crds) =>
+      `${numberText(crds)}, each with ${roughly(CRD.versions)} versions of ${kilobytes(CRD.schemaBytes)}`,
     measure: counting('crds', 'kubernetes.production.crds'),
   },
   operators: {

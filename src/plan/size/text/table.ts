@@ -2,6 +2,7 @@
 
 import { GIB } from '../../../explain/demand/margin.ts';
 import type { Load } from '../../../explain/demand/peak.ts';
+import { counted } from '../../../host/format.ts';
 import { type Cell, headless, right, span, type Table, table } from '../../../report/answer.ts';
 import type { ReportCase } from '../../../report/cases/case.ts';
 import type { PlanCost } from '../../cost/cost.ts';
@@ -108,7 +109,10 @@ export function simulatedCases(size: SizeResult): ReportCase[] {
   return [
     { name: steadyName(size), result: size.result },
     ...size.conditions.map(({ when, result }) => ({ name: when, result })),
-    ...size.failovers.map(({ fault, result }) => ({ name: fault, result })),
+    ...size.failovers.map(({ fault, nodes, result }) => ({
+      name: nodes ? `${fault}, ${counted(nodes, 'node')}` : fault,
+      result,
+    })),
   ];
 }
 
