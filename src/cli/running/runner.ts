@@ -141,13 +141,13 @@ export class Runner implements Study {
   }
 
   async rerun({ scenario, of, label, eventsMax }: RerunPlan): Promise<RunResult | null> {
-    const { hasOptionalReruns } = this.#options;
+    const { hasOptionalReruns, store = NO_STORE } = this.#options;
     const plan = { ...planRuns([scenario])[0], seed: of.seed, replication: of.replication };
     try {
       const ran = await this.execute([plan], {
         label,
         eventsMax,
-        ...(hasOptionalReruns && { store: NO_STORE }),
+        ...(hasOptionalReruns && { store: { ...NO_STORE, load: (key) => store.load(key) } }),
       });
       if (this.isInterrupted && !hasOptionalReruns) throw new Interrupted();
       return ran.interrupted || ran.results[0].eventCount > eventsMax ? null : ran.results[0];

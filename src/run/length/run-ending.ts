@@ -77,16 +77,23 @@ function hasSettled({ recovered, illNs = [] }: RunHealth, sinceNs: number, nowNs
   return recovered && nowNs - endNs >= Math.max(SETTLED_NS, 2 * repeatNs);
 }
 
+/** `isCostly`: harm that outlasts every back-off ends the run, as only its length is still open. */
 function awaitsRecovery(
   scenario: Scenario,
   course: RunCourse,
   health: readonly RunHealth[],
   workEndNs: number,
+  isCostly: boolean,
 ): boolean {
   const { simulatedNs: nowNs } = course;
   const disturbance = disturbanceOf(scenario, course, workEndNs);
   if (disturbance === undefined || isDownForGood(health, disturbance)) return false;
   const { fromNs, changedNs } = disturbance;
+  const lasts = (one: RunHealth): boolean =>
+    isFelt(one) &&
+    !one.recovered &&
+    nowNs >= Math.max(changedNs, one.sinceNs ?? nowNs) + PATIENCE_NS;
+  if (isCostly && health.some(lasts)) return false;
   const isOpen = (signal: RunHealth): boolean => {
     const { sinceNs, improvedNs = 0, recovered, totals, informers } = signal;
     if (sinceNs === null || hasSettled(signal, changedNs, nowNs)) return false;
@@ -106,6 +113,8 @@ const BACKLOG_NS = 60 * NS_PER_S;
 const COUNTDOWNS_MAX = 4;
 /** After its horizon, a run has at most this many events. */
 const EVENTS_MAX = 100e6;
+/** From this many, it no longer waits for a recovery that is late already. */
+const COSTLY_EVENTS = 10e6;
 
 /** Of each kind, the one that ends first. */
 export function firstCountdowns({ countdownSources }: Metrics, nowNs: number): Countdown[] {
@@ -183,7 +192,11 @@ export class RunEnding {
     if (openSteps(metrics, endNs).length > 0) return true;
     const health = metrics.health.records({ fromNs: scenario.warmupNs, toNs: endNs });
     const workEndNs = Math.max(0, ...[...metrics.steps].map(({ endedNs }) => endedNs || 0));
-    if (!hasEndlessFaults(scenario) && awaitsRecovery(scenario, course, health, workEndNs))
+    const isCostly = eventCount - this.#eventsAtHorizon > COSTLY_EVENTS;
+    if (
+      !hasEndlessFaults(scenario) &&
+      awaitsRecovery(scenario, course, health, workEndNs, isCostly)
+    )
       return true;
     // What runs out next adds nothing to harm that lasts.
     return health.every((one) => one.recovered || !isFelt(one)) && this.#awaitsCountdown(course);
