@@ -119,7 +119,7 @@ export function adviceAnswer(advice: Advice, cluster = ''): Answer {
         ...(leading ? doubtTexts(leading, advice) : []),
         best ? advice.repeats[best.change.name] : '',
       ],
-      cluster: sentences(cluster, `${counted(seeds, 'seed')} per change.`),
+      cluster: sentences(cluster, `Up to ${counted(seeds, 'seed')} per change.`),
     }),
     details: () => ({
       title: `${name}: recommended changes`,

@@ -134,12 +134,11 @@ export function leadingGoal(goals: readonly GoalAdvice[]): GoalAdvice | undefine
   return goals.find(({ effects }) => bestOf(effects));
 }
 
-/** Whether more seeds could recommend another change for this goal, or show a harm of the best. */
-function isOpen({ goal, effects }: GoalAdvice): boolean {
+/** The changes that more seeds could recommend for this goal, in place of the best. */
+function rivalsOf({ goal, effects }: GoalAdvice): Effect[] {
   const best = bestOf(effects);
-  if (best?.harms.some(({ isCertain }) => !isCertain)) return true;
   const toBeat = gainOf(goal, best?.paired?.difference.mean ?? 0);
-  return effects.some((effect) => {
+  return effects.filter((effect) => {
     const { change, paired, verdict } = effect;
     const mayHelp = verdict === 'better' || verdict === 'inconclusive';
     if (effect === best || paired === null || change.lessSafe || !mayHelp) return false;
@@ -149,8 +148,25 @@ function isOpen({ goal, effects }: GoalAdvice): boolean {
   });
 }
 
+/** Whether more seeds could recommend another change for this goal, or show a harm of the best. */
+function isOpen(advice: GoalAdvice): boolean {
+  const hasOpenHarm = bestOf(advice.effects)?.harms.some(({ isCertain }) => !isCertain);
+  return hasOpenHarm || rivalsOf(advice).length > 0;
+}
+
 /** An open goal before the leading one could take its place. */
-export function hasClearBest(goals: readonly GoalAdvice[]): boolean {
+function decidingGoals(goals: readonly GoalAdvice[]): GoalAdvice[] {
   const leading = leadingGoal(goals);
-  return !goals.slice(0, leading && goals.indexOf(leading) + 1).some(isOpen);
+  return goals.slice(0, leading && goals.indexOf(leading) + 1);
+}
+
+export function hasClearBest(goals: readonly GoalAdvice[]): boolean {
+  return !decidingGoals(goals).some(isOpen);
+}
+
+/** The changes that the answer can still be about. */
+export function contenders(goals: readonly GoalAdvice[]): WhatIf[] {
+  return decidingGoals(goals)
+    .flatMap((advice) => [bestOf(advice.effects) ?? [], rivalsOf(advice)].flat())
+    .map(({ change }) => change);
 }

@@ -16,6 +16,7 @@ import { dependsOnChance, LARGE_CHANGE, seedSteps, withEnoughSeeds } from '../st
 import {
   agrees,
   bestOf,
+  contenders,
   type Effect,
   effectOn,
   type GoalAdvice,
@@ -73,16 +74,16 @@ interface Ranked {
   readonly sides: readonly Side[];
 }
 
-/** Ranks the changes for each goal, from this many seeds. `idle` changes need only the first. */
+/** Ranks the changes for each goal, from this many seeds. `settled` changes keep theirs. */
 async function rankedWith(
   seeds: number,
   given: Scenario,
   candidates: readonly AdviceCandidate[],
-  idle: ReadonlySet<AdviceCandidate>,
+  settled: ReadonlyMap<AdviceCandidate, number>,
   study: Study,
 ): Promise<Ranked> {
   const scenario = withSeeds(given, seeds);
-  const changed = candidates.map((one) => withSeeds(one.scenario, idle.has(one) ? 1 : seeds));
+  const changed = candidates.map((one) => withSeeds(one.scenario, settled.get(one) ?? seeds));
   const [before, ...after] = await study.simulate([scenario, ...changed], 'changes');
   const goals = goalsOf(scenario, before);
   const byCandidate = candidates.map(({ change }, i) => {
@@ -135,10 +136,18 @@ export async function adviseOn(
   effort: AdviceEffort,
   study: Study,
 ): Promise<Pick<Advice, 'goals' | 'seeds' | 'samples' | 'results'>> {
-  const idle = new Set(effort.seeds ? [] : await idleAmong(scenario, candidates, study));
+  const idle = effort.seeds ? [] : await idleAmong(scenario, candidates, study);
+  const settled = new Map(idle.map((one) => [one, 1]));
+  const attempt = async (seeds: number): Promise<Ranked> => {
+    const ranked = await rankedWith(seeds, scenario, candidates, settled, study);
+    const open = contenders(ranked.advice);
+    for (const one of candidates)
+      if (!settled.has(one) && !open.includes(one.change)) settled.set(one, seeds);
+    return ranked;
+  };
   const { seeds, advice, sides } = await withEnoughSeeds(
     effort.seeds ? [effort.seeds] : seedSteps(FIRST_SEEDS, STUDY_DEFAULTS.adviceSeeds),
-    (seeds) => rankedWith(seeds, scenario, candidates, idle, study),
+    attempt,
     (found) => hasClearBest(found.advice),
   );
   const toSample = changesToSample(advice, effort.samplesAlways);

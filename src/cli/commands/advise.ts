@@ -97,7 +97,7 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
     // At least two seeds are needed for a confidence interval.
     .option(
       '--seeds <n>',
-      'number of seeds per change (default: 3, or 5 if the best change is not clear)',
+      'number of seeds per change (default: 3, or 5 for those that may be the best)',
       integerBetween(2, SEEDS_MAX),
     )
     .option('--seed <text>', "override the scenario's random seed", seedText)
