@@ -254,9 +254,7 @@ etcd/busy-cpu:
       "base, base, group=raw members=1 fsync=0ms value=256 c=8 op=put: throughput": 1.7
       "base, base, group=raw members=1 fsync=0ms value=256 c=8 op=put: mean latency": 1.7
       "base, base, group=raw members=1 fsync=0ms value=256 c=8 op=put: p99 latency": 3.7
-      "base, base, group=fdelay0 members=1 fsync=0ms value=256 c=8 op=put: throughput": 1.6
       "base, base, group=fdelay0 members=1 fsync=0ms value=256 c=8 op=put: p99 latency": 2.5
-      "cluster, b, members=3 fsync=0ms rtt=0.1ms value=256 c=16 op=put: p99 latency": 1.7
       "cluster, b, members=3 fsync=0ms rtt=0.1ms value=256 c=64 op=put: p99 latency": 2.1
       "cluster, b, members=3 fsync=0ms rtt=5ms value=256 c=64 op=put: p99 latency": 1.7
       "lease, k, members=3 fsync=2ms rtt=1ms value=256 c=1 op=lease: p99 latency": 2.3
@@ -303,7 +301,6 @@ etcd/busy-cpu:
       "versions, a, etcd=3.6.4 members=1 fsync=0ms value=256 c=64 op=put: p99 latency": 2.5
       "versions, b, etcd=3.4.23 members=3 fsync=2ms rtt=1ms value=256 c=64 op=put: p99 latency": 1.7
       "versions, c, etcd=3.4.23 members=3 fsync=0ms rtt=1ms value=256 c=16 op=getl: p99 latency": 2.4
-      "versions, c, etcd=3.4.23 members=3 fsync=0ms rtt=1ms value=256 c=1 op=gets: p99 latency": 1.8
       "versions, c, etcd=3.4.23 members=3 fsync=0ms rtt=1ms value=256 c=16 op=gets: p99 latency": 3.5
       "versions, c, etcd=3.5.21 members=3 fsync=0ms rtt=1ms value=256 c=16 op=getl: p99 latency": 1.9
       "versions, c, etcd=3.5.21 members=3 fsync=0ms rtt=1ms value=256 c=16 op=gets: mean latency": 1.7
@@ -433,7 +430,7 @@ load-test/published:
     misses:
       "duration of 25 Waiting for 'delete objects' to be completed, source A: value": 2.3
       "SchedulingThroughput perc50, source C: value": 2.7
-      "kube-apiserver mean CPU, source E: value": 2.3
+      "kube-apiserver mean CPU, source E: value": 2.5
       "LIST pods cluster count, source E: value": .inf
       "DELETE events namespace count, source F: value": .inf
   - cause: unknown

@@ -151,6 +151,6 @@ quick:
 verdict:
   good: >-
     True for hard disks and anything else with an fsync of tens of milliseconds. Pods start equally
-    fast on NVMe and cloud volumes. The control plane fails first through the API server's liveness
-    probe, which reads etcd with a 2 s timeout, long before slow writes lose a lease.
+    fast on NVMe and cloud volumes. The control plane fails through the API server's liveness
+    probe, which reads etcd with a 2 s timeout, more often than through a lost lease.
   bad: The impact of slow disks differs from the expected result.

@@ -141,5 +141,5 @@ quick:
   seeds: 1
 
 verdict:
-  good: All SLOs are met at both rates.
+  good: The SLOs that these runs test are met at both rates.
   bad: An SLO is violated.
