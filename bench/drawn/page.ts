@@ -4,6 +4,8 @@ import type { Browser } from 'playwright-core';
 import { sumAll } from '../../engine/core/index.ts';
 import { launch } from '../../scripts/chromium.ts';
 
+const WAIT_MS_MAX = 600_000;
+
 async function rendererSeconds(browser: Browser): Promise<number> {
   const session = await browser.newBrowserCDPSession();
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
@@ -16,9 +18,9 @@ export async function pageSeconds(file: string): Promise<number> {
   try {
     const page = await browser.newPage();
     await page.goto(pathToFileURL(file).href);
-    await page.locator('body[data-state=done] #causes[aria-busy=false]').waitFor({
+    await page.locator('body[data-state=done] #report[aria-busy=false]').waitFor({
       state: 'attached',
-      timeout: 0,
+      timeout: WAIT_MS_MAX,
     });
     return await rendererSeconds(browser);
   } finally {
