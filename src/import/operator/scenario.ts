@@ -23,14 +23,18 @@ const sizeOf = (bytes: number): JsonMap => (bytes >= 100 ? { size: Math.round(by
 /** Two runs of one test differ by up to this in the wall time of a reconcile. */
 const TIME_NOISE = { factor: 2, ms: 10 } as const;
 
-export interface Pace {
+export interface ReconcilePace {
   readonly workers: number;
   /** Of a reconcile, apart from its calls. */
   readonly timeMs: number;
 }
 
 /** `metrics` can be ''. A time that is within the noise of the baseline's becomes that time. */
-export function paceOf(operator: MeasuredOperator, metrics: string, baseline?: Pace): Pace {
+export function paceOf(
+  operator: MeasuredOperator,
+  metrics: string,
+  baseline?: ReconcilePace,
+): ReconcilePace {
   const { concurrency, callSeconds } = operator;
   const values = (name: string): number[] =>
     parsePrometheus(metrics, (one) => one === name).map(({ value }) => value || 0);
@@ -89,7 +93,7 @@ function requestOf(
 /** The `kubernetes` of both scenarios. */
 export function operatorScenarios(
   operator: MeasuredOperator,
-  { workers, timeMs }: Pace,
+  { workers, timeMs }: ReconcilePace,
   count: number,
 ): Record<'rest' | 'new', JsonMap> {
   const { resource, calls, watches, clusterScoped } = operator;

@@ -12,8 +12,8 @@ import { OBJECTS_MIN, rolesOf } from '../../../import/operator/roles.ts';
 import {
   NEW_PER_S,
   operatorScenarios,
-  type Pace,
   paceOf,
+  type ReconcilePace,
 } from '../../../import/operator/scenario.ts';
 import { readPlain } from '../../../scenario/syntax/document.ts';
 import { at, type JsonMap, layered } from '../../../scenario/syntax/json-map.ts';
@@ -45,7 +45,7 @@ const GUIDE = 'docs/guide/operator.md has the lines that write the log.';
 interface MeasuredSide {
   readonly name: string;
   readonly operator: MeasuredOperator;
-  readonly pace: Pace;
+  readonly pace: ReconcilePace;
   readonly isSharedClient: boolean;
 }
 
@@ -64,7 +64,7 @@ function metricsIn(path: string): string {
   throw sideError(`'${path}' is neither an audit log nor the /metrics of an operator`, path, GUIDE);
 }
 
-function measuredSide(paths: readonly string[], baseline?: Pace): MeasuredSide {
+function measuredSide(paths: readonly string[], baseline?: ReconcilePace): MeasuredSide {
   const { logs = [], others = [] } = Object.groupBy(paths, (path) =>
     isLogFile(path) ? 'logs' : 'others',
   );
