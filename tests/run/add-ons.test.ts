@@ -37,6 +37,13 @@ function figure(metric: string, expect: string, ...set: string[]): number {
 const STALL = ['horizon=45s', 'faults=[{ name: stall, at: 2s, stallDisk: etcd/0, for: 14s }]'];
 const SECRETS = 'kubernetes.objects=[{ kind: Secret, name: big, copies: 100, size: 1MB }]';
 
+test('a profile takes each add-on, also one with the name of its own lease holder', () => {
+  const { kubernetes } = cluster(`kubernetes.production={ addOns: [${AGENT_PRESETS.join()}] }`);
+  const names = kubernetes!.agents.map(({ name }) => name);
+  assert.deepEqual(names.slice(0, AGENT_PRESETS.length), AGENT_PRESETS);
+  assert.equal(new Set(names).size, names.length);
+});
+
 test('an operator exits when it cannot renew its lease; longer times survive the stall', () => {
   const operator = '{ name: op, kind: deployment, lists: [secrets], leaderElection: {} }';
   const events = eventsOf(...STALL, `kubernetes.agents=[${operator}, flux]`);

@@ -189,9 +189,11 @@ export function withProduction(
   };
   const added = readDefaults(kubernetesGroup, contents, 'kubernetes.production', checker);
   const presets = profileAddOns(production).map((preset) => agentPreset(preset, checker));
-  const agents = [...presets, ...added.agents].filter(
-    (agent) => !value.agents.some(({ name }) => name === agent.name),
-  );
+  const isAmong = (all: readonly { name?: string }[], agent: { name?: string }): boolean =>
+    all.some(({ name }) => name === agent.name);
+  // An add-on has its own lease, so it replaces the profile's lease holder of that name.
+  const ofProfile = added.agents.filter((agent) => !isAmong(presets, agent));
+  const agents = [...presets, ...ofProfile].filter((agent) => !isAmong(value.agents, agent));
   return {
     ...value,
     objects: [...value.objects, ...added.objects],
