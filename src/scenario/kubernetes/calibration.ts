@@ -27,7 +27,7 @@ export function watchesPerNode({ podsPerNode, mounts, daemonSets }: ProductionVa
   return WATCHES.node + WATCHES.daemonSet * daemonSets + podsPerNode * (1 + 2 * mounts);
 }
 
-export function profileBytesAt(production: ProductionValue, nodes: number): number {
+function profileBytesAt(production: ProductionValue, nodes: number): number {
   const objectBytes =
     operatorBytes(production, scaleOf(production, nodes).moreReleases) +
     nodes * objectBytesPerNode(production);
