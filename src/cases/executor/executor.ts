@@ -135,8 +135,8 @@ class Neighbours {
   readonly #plans: readonly RunPlan[];
   readonly #store: RunStore;
   readonly #families: readonly string[];
-  /** By plan. The results themselves stay in the store. */
-  readonly #keys = new Map<number, string>();
+  /** The last of each family. The results themselves stay in the store. */
+  readonly #latest = new Map<string, { readonly plan: RunPlan; readonly key: string }>();
 
   constructor(plans: readonly RunPlan[], store: RunStore) {
     this.#plans = plans;
@@ -145,17 +145,17 @@ class Neighbours {
   }
 
   add(index: number, { key }: RunResult): void {
-    if (this.#families.length > 0) this.#keys.set(index, key);
+    if (this.#families.length > 0)
+      this.#latest.set(this.#families[index], { plan: this.#plans[index], key });
   }
 
   /** Null unless the limits that this plan raises never bound in a finished run. */
   resultOf(index: number): RunResult | null {
     const plan = this.#plans[index];
-    const [other, key] =
-      [...this.#keys].findLast(([one]) => this.#families[one] === this.#families[index]) ?? [];
-    if (other === undefined || key === undefined || plan.verify) return null;
-    const run = this.#store.load(key);
-    return run && withRaisedLimits(run, this.#plans[other].scenario, plan);
+    const other = this.#latest.get(this.#families[index]);
+    if (other === undefined || plan.verify) return null;
+    const run = this.#store.load(other.key);
+    return run && withRaisedLimits(run, other.plan.scenario, plan);
   }
 }
 

@@ -124,6 +124,7 @@ export function demandOfChanged(
     driver === undefined || before[driver] === 0 ? 1 : after[driver] / before[driver];
   const scaled = (causes: readonly DemandCause[], driverOf: (one: DemandCause) => Driver) =>
     causes.map((one) => ({ ...one, amount: one.amount * ratio(driverOf(one)) }));
+  const constants = constantsIn(to.scenario);
   const cpuOf = (component: ControlPlaneComponent): DemandCause[] => {
     const { cpu } = demand.components[component];
     const own = cpu.filter(({ cause }) => cause !== 'wake-ups');
@@ -131,7 +132,7 @@ export function demandOfChanged(
       const factor = ratio(cpuDriver(one, component));
       return { ...one, amount: one.amount * factor, count: one.count * factor };
     });
-    const process = { component, scenario: to.scenario, constants: constantsIn(to.scenario) };
+    const process = { component, scenario: to.scenario, constants };
     const wakeUps = cpu.filter(({ cause }) => cause === 'wake-ups');
     return [...changed, ...wakeUps.map((one) => scaledWakeUps(one, own, changed, process))];
   };

@@ -56,8 +56,10 @@ const WRITES_PER_POD = { rollout: 37.5, job: 22.3 } as const;
 const FIXED_READS = { cluster: 6.7, podStart: 8 } as const;
 /** A run sees each watch opened again about this rarely. */
 const WATCH_SECONDS = 900;
-/** Pages are not full. The file also holds ten minutes of revisions, of a mean size. */
-const FILE = { perObjectByte: 1.4, revisionSeconds: 600, revisionBytes: 3000 } as const;
+/** A revision stays in etcd's file until the second compaction. */
+export const REVISION_SECONDS = 600;
+/** Pages are not full. The file also holds revisions, of a mean size. */
+const FILE = { perObjectByte: 1.4, revisionBytes: 3000 } as const;
 
 /** A Helm release with its free pages. */
 const RELEASE_BYTES = (1 + FREE_PER_STORED_BYTE) * HELM.bytes;
@@ -74,7 +76,10 @@ function factorFor(wanted: number | undefined, { fixed, scaled }: Parts): number
   return wanted === undefined ? 1 : Math.max(FACTOR_MIN, (wanted - fixed) / scaled);
 }
 
-function podsPerSecond({ podsPerNode, podLifetime }: ProductionValue, nodes: number): number {
+export function podsPerSecond(
+  { podsPerNode, podLifetime }: ProductionValue,
+  nodes: number,
+): number {
   return (nodes * podsPerNode * NS_PER_S) / podLifetime;
 }
 
@@ -133,7 +138,7 @@ function fileBytesOf(production: ProductionValue, nodes: number, writes: number)
   return (
     (1 + FREE_PER_STORED_BYTE) * addOnBytes(production, 0) +
     FILE.perObjectByte * nodes * objectBytesPerNode(production) +
-    writes * FILE.revisionSeconds * FILE.revisionBytes
+    writes * REVISION_SECONDS * FILE.revisionBytes
   );
 }
 

@@ -8,7 +8,7 @@ import { treeOf } from '../syntax/document.ts';
 import { ProblemList } from '../syntax/problem.ts';
 import { watchesPerNode } from './calibration.ts';
 import { OPERATOR_RATES } from './production-operators.ts';
-import { type ScaledUse, scaledUse } from './production-scale.ts';
+import { podsPerSecond, REVISION_SECONDS, type ScaledUse, scaledUse } from './production-scale.ts';
 
 export interface ProfileUse extends ScaledUse {
   readonly appPods: number;
@@ -20,7 +20,7 @@ export interface ProfileUse extends ScaledUse {
  * What one pod's life leaves in etcd's file: its Events, and its revisions until a compaction. The
  * profile's file has those of its own churn, with Events that last an hour.
  */
-const OF_POD = { eventBytes: 12_000, eventSeconds: 3600, revisions: 9, revisionSeconds: 600 };
+const OF_POD = { eventBytes: 12_000, eventSeconds: 3600, revisions: 9 };
 
 export function readProduction(written: unknown): ProductionValue {
   const problems = new ProblemList();
@@ -42,11 +42,11 @@ export function profileUse(
   production = readProduction(cluster.written.production),
 ): ProfileUse {
   const use = scaledUse(production, nodes);
-  const ownStarts = (nodes * production.podsPerNode * NS_PER_S) / production.podLifetime;
+  const ownStarts = podsPerSecond(production, nodes);
   const eventSeconds = cluster.apiServer.eventTtlNs / NS_PER_S;
   const moreBytes =
     OF_POD.eventBytes * (use.podStarts * eventSeconds - ownStarts * OF_POD.eventSeconds) +
-    OF_POD.revisions * production.podSize * OF_POD.revisionSeconds * (use.podStarts - ownStarts);
+    OF_POD.revisions * production.podSize * REVISION_SECONDS * (use.podStarts - ownStarts);
   return {
     ...use,
     fileBytes: use.fileBytes + Math.max(0, moreBytes),
