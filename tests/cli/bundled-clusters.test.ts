@@ -50,6 +50,13 @@ test('a bundled cluster has the hosts and the flags of the estimate', async () =
   assert.equal(scenario.etcd.quotaBackendBytes, quota?.needed);
 });
 
+test('CRDs that are added to a profile without any get their memory', async () => {
+  const flags = ['--nodes', '30', '-s', 'kubernetes.production.crds=400'];
+  const [{ memoryBytes }] = (await scenarioOf('bare', ...flags)).hosts;
+  // Small runs of this cluster give a likely need of 7.5 GiB, and a safe one of 21 GiB.
+  assert.equal(memoryBytes / 2 ** 30, 32);
+});
+
 test("a user's file wins over the bundled name, and --nodes scales it", async () => {
   const before = process.cwd();
   process.chdir(folder.path);

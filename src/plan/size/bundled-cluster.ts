@@ -20,6 +20,7 @@ import {
   profileSettings,
 } from '../../scenario/kubernetes/bundled-profiles.ts';
 import { hasProduction } from '../../scenario/kubernetes/grow-nodes.ts';
+import { readProduction } from '../../scenario/kubernetes/profile-use.ts';
 import { type ParseResult, parseScenario } from '../../scenario/parse-scenario.ts';
 import { volumeRates } from '../../scenario/resolve/disk-limits.ts';
 import { readPlain } from '../../scenario/syntax/document.ts';
@@ -93,6 +94,13 @@ async function modelOf(profile: Profile): Promise<ScaleModel> {
   return model;
 }
 
+/** No ratio scales the demand of CRDs from none, so the smallest profile with some stands in. */
+function scaledProfile(scenario: Scenario, bundled: Profile): Profile {
+  const profile = profileOf(scenario) ?? bundled;
+  const { crds } = readProduction(clusterOf(scenario).written.production);
+  return profile === 'bare' && crds > 0 ? 'light' : profile;
+}
+
 /** The plan for each demand that is valid. The command reports the others when it reads them. */
 async function plansOf(
   bundled: Profile,
@@ -109,7 +117,7 @@ async function plansOf(
     const read = readerOf(bundled, nodes, set, scenario);
     const asked = askedOf(sizeQuestion(read, OPTIONS));
     const cluster = clusterOf(asked.goal);
-    const [profile, count] = [profileOf(asked.goal) ?? bundled, nodeCount(asked.goal)];
+    const [profile, count] = [scaledProfile(asked.goal, bundled), nodeCount(asked.goal)];
     const model = models.get(profile) ?? (await modelOf(profile));
     models.set(profile, model);
     const unchanged = set.length === 0 ? read([]) : parsed(profile, count, []).scenario;
