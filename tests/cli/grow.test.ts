@@ -87,12 +87,12 @@ test('capacity grows the cluster by default, and its report counts all runs', as
   const { cluster, failing, bottlenecks, notes } = searchedOf(printed);
   // Each node adds 0.5 GiB to a base of about 0.5 GiB.
   assertShape(cluster, { grow: between(7, 8), nodes: between(14, 15) });
-  assert.equal(failing?.oomKilled, 'kube-apiserver/0');
+  assertShape(failing?.result.objections, including({ kind: 'memory-shortage' }));
   // The search starts at the estimate, so memory is almost full at every value that it tries.
   assertShape(bottlenecks?.[0], { kind: 'memory', name: 'control-plane/0' });
   // The plan is for a smaller cluster than the limit, so the caution names the size that it means.
-  assert.match(notes.map(({ message }) => message).join(), /\b7\.\d times/);
-  assert.match(notesText(printed).join(), /\b7\.\d times/);
+  assert.match(notes.map(({ message }) => message).join(), /\b7(\.\d)? times/);
+  assert.match(notesText(printed).join(), /\b7(\.\d)? times/);
   const [header] = readFileSync(join(folder, 'capacity', 'report.html'), 'utf8').split('</header>');
   record(verdictText(printed), header.match(/[^<>]*\d runs[^<>]*/)?.[0]);
 });

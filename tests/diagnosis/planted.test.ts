@@ -20,7 +20,7 @@ test('every limit that a model declares has a planted cause', () => {
 });
 
 /** No setting lifts these, so advice would only undo the question. */
-const GIVEN = ['peer-latency', 'client-latency', 'packet-loss'];
+const GIVEN = ['peer-latency', 'client-latency', 'packet-loss', 'pod-security'];
 
 for (const row of casesOfLevel(PLANTED, (one) => PLANTED.indexOf(one) % 2 === 0)) {
   const title = `${row.kind} ${row.title ?? ''}`.trim();

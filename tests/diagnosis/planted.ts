@@ -331,6 +331,8 @@ export const PLANTED: readonly Planted[] = [
       'constants={apiserver.profilingSerialNs: 3000000}',
       `${NODES}.count=60`,
       `${LOAD}={name: services, requests: {verb: create, resource: services, rate: 3/s}}`,
+      // Within a week, these Services would fill etcd.
+      'kubernetes.uptime=10m',
     ],
   },
   {

@@ -69,7 +69,7 @@ const LOOPS = {
   redials: [
     'faults=[]',
     'horizon=80s',
-    `kubernetes.load=[{ name: write, ${load(50, 'client: { count: 1 }')} }, { name: burst, ${load(250, 'start: 15s, stop: 30s, client: { count: 1 }')} }]`,
+    `kubernetes.load=[{ name: write, ${load(50, 'client: { count: 1 }')} }, { name: burst, ${load(300, 'start: 15s, stop: 30s, client: { count: 1 }')} }]`,
   ],
   kills: [
     ...herd('user: kubernetes-super-admin, backoff: 1s'),
