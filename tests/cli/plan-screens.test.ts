@@ -181,11 +181,22 @@ test('AKS Hyperscale limits each of six partitions, and not the whole database',
   );
 });
 
+test('hosts that lack CPU get no more memory than they need, and must hold the likely need', async () => {
+  // 7,500 nodes need 177 vCPUs, or 230 and 410 GiB to be safe. AWS has 192 with 384, 768 or 1,536.
+  assertShape(sizeOf(await size('--nodes 7500 --provider aws')).size, {
+    cores: 192,
+    memoryGiB: 768,
+  });
+  const beyond = await size('--nodes 8000 --provider aws');
+  assertShape(sizeOf(beyond), { fit: 'exceeds', plan: { likely: { cores: above(192) } } });
+  assert.equal(beyond.code, 99);
+});
+
 test('a cluster that lacks only the margin fits with little headroom', async () => {
   for (const flags of [
     '--nodes 1100 --provider gke',
     '--nodes 300 --provider gke --profile heavy',
-    '--nodes 8000 --provider aws',
+    '--nodes 7500 --provider aws',
   ]) {
     const report = join(folder, 'tight.html');
     const printed = await size(`${flags} --out report=${report}`);

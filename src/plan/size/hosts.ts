@@ -230,6 +230,15 @@ export function weightOf({ cores, bytes }: Load): number {
 
 const loadOf = ({ cores, memoryGiB }: Offer): Load => ({ cores, bytes: memoryGiB * GIB });
 
+/** The first offer that has the need of each resource, or as much of it as the last offer. */
+function nearestTo(need: Load, offers: readonly Offer[]): Offer | undefined {
+  const largest = offers.at(-1);
+  if (largest === undefined) return undefined;
+  const cores = Math.min(need.cores, largest.cores);
+  const memoryGiB = Math.min(need.bytes / GIB, largest.memoryGiB);
+  return offers.find((one) => one.cores >= cores && one.memoryGiB >= memoryGiB);
+}
+
 /** `offers` are in the order in which a plan takes them. */
 function nearOffers(
   offers: readonly Offer[],
@@ -286,8 +295,12 @@ function planFor(
     cores: given?.cores ? 0 : needed.cores,
     bytes: given?.memoryGiB ? 0 : needed.bytes,
   };
-  const bare = holding({ ...peak, bytes: peak.bytes + OS_GIB * GIB });
-  const chosen = holding(open).at(0) ?? bare.at(-1) ?? offers[offers.length - 1];
+  // Hosts that a plan chooses must hold the likely need, even if they lack the margin.
+  const bare = holding({
+    cores: given?.cores ? peak.cores : Math.max(peak.cores, likely.cores),
+    bytes: peak.bytes + OS_GIB * GIB,
+  });
+  const chosen = holding(open).at(0) ?? nearestTo(open, bare) ?? offers[offers.length - 1];
   const smallest = offers.find(
     (one) =>
       one.cores >= likely.cores && one.memoryGiB * GIB >= likely.bytes && !one.order?.exceeds,
