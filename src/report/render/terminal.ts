@@ -74,7 +74,7 @@ function padded(cell: TextCell, width: number, align: TableColumn['align'], last
 const SCREEN_COLUMNS = 100;
 /** A column is not narrowed below this width. */
 const CELL_WIDTH_MIN = 8;
-const WORD_BREAK = /(?<![ (]-s)\s+(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/;
+const WORD_BREAK = /(?<![ (]-s)\s+(?<!`kubectl[^`]*)(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/;
 
 /** A verdict of two lines breaks between its clauses or sentences, if both fit. */
 function verdictLines(text: string): string[] {
@@ -88,7 +88,7 @@ function verdictLines(text: string): string[] {
 
 /**
  * Wraps text at spaces, but not between a number and its unit, or after the option `-s`. A command
- * at the end stays on one line, so that it can be copied.
+ * at the end, or of kubectl, stays on one line, so that it can be copied.
  */
 function wrapped(text: string, width: number): string[] {
   const [prose, ...command] = text.trim().split(/(?:^|(?<=:) )(npx .*)/s);

@@ -26,7 +26,7 @@ export const INPUT_WORDS: Readonly<Record<InputName, InputWords>> = {
   podsPerNode: {
     label: 'pods per node',
     format: numberText,
-    measure: counting('pods -A', 'the total; divide it for --pods N/node'),
+    measure: '`kubectl get pods -A --no-headers | wc -l` per node is --pods N/node',
   },
   podSize: { label: 'size of a pod', format: kilobytes, measure: IMPORT },
   podLifetime: {
@@ -74,9 +74,10 @@ export function measureText({ inputs, step, cluster }: SizeResult, withCommand =
   if (first === undefined) return '';
   const { label, format, measure } = INPUT_WORDS[first.name];
   const [word, plan] = worseSide(first);
+  const need = plan.cost ? pricedText(plan.offer, plan.cost) : planText(plan);
   return sentences(
     `Measure first: ${label}, assumed ${format(first.value)}.`,
-    `${word} that needs ${planText(plan)}${step ? `, at ${numberText(cluster!.nodes)} nodes` : ''}.`,
+    `${word} that needs ${need}${step ? `, at ${numberText(cluster!.nodes)} nodes` : ''}.`,
     withCommand && `${measure}.`,
   );
 }

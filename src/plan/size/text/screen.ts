@@ -163,7 +163,7 @@ export function settingsText({ plan, managed }: SizeResult): string {
   if (flags === '') return '';
   if (managed) return `Ask ${providerName(managed.provider)} whether it has ${flags}.`;
   const isLarge = quota && quota.needed > SUGGESTED_QUOTA_BYTES;
-  return sentences(`Set ${flags}.`, isLarge && 'That quota is larger than etcd suggests.');
+  return sentences(`Set ${flags}.`, isLarge && 'etcd advises a smaller quota.');
 }
 
 /** Other offers that hold the cluster. */
@@ -224,7 +224,7 @@ export function sizeScreen(result: SizeResult, check = checkText(result)): Answe
   return {
     verdict: span(sentences(decisionOf(result), reservations(result)), sizeTone(result)),
     table: sizeTable(result),
-    belowTable: [sentences(...lackTexts(result)), nearText(result), measureText(result)],
+    belowTable: [sentences(...lackTexts(result)), sentences(nearText(result), measureText(result))],
     runs: runsTable(result),
     events: failing.length > 0 ? eventsTable(leadingCase(failing), false) : undefined,
     assumed: sizeAssumed(result),
