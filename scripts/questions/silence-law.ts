@@ -8,7 +8,7 @@ import { pendingPods } from '../../src/judge/verdicts/headroom-changes.ts';
 import { isCheck } from '../../src/judge/verdicts/judge-sides.ts';
 import { hasFaults, lacksPods } from '../../src/judge/verdicts/point-verdict.ts';
 import { otherLeaders } from '../../src/run/leader-placements.ts';
-import { type Asked, jsonOf } from './commands.ts';
+import { type Asked, hasText, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';
 import { read } from './runs.ts';
 import type { User } from './user.ts';
@@ -85,9 +85,11 @@ async function changeCases(user: User): Promise<LawCase[]> {
   const failsCheck = changes.some(
     (one) => isCheck(one) && one.kind !== 'step' && 'verdict' in one && one.verdict === 'fail',
   );
+  // `compare` has no limit on a change. It states the figure that moved.
+  const showsChange = hasText(compare.screen, 'instead of');
   return [
     ...(failsCheck ? [caseOf(gate, 'compare fails a check')] : []),
-    ...(gate.code === 99 ? [caseOf(compare, 'gate fails')] : []),
+    ...(gate.code === 99 && !showsChange ? [caseOf(compare, 'gate fails')] : []),
   ];
 }
 

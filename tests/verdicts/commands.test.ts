@@ -183,7 +183,9 @@ test('an inconclusive gate suggests `replications`, not the --seeds flag of run'
 for (const stored of ['run', 'run-9f8dd15']) {
   test(`the released results in ${stored} work as a baseline`, async () => {
     const released = join(ROOT, 'tests/testdata/released');
-    await run('tiny', readFileSync(join(released, 'tiny.yaml'), 'utf8'));
+    // Equal sides would have no check against the baseline.
+    const text = readFileSync(join(released, 'tiny.yaml'), 'utf8');
+    await run('tiny', text.replace('fsync: 1ms', 'fsync: 0.5ms'));
     const flags = ['--baseline', join(released, stored), '--rerun', '--details', ...IN_PROCESS];
     const printed = await call(['gate', at('tiny'), ...flags]);
     assert.equal(printed.code, 0, printed.out);
