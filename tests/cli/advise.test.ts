@@ -56,7 +56,17 @@ test('by default, advise adds seeds while another change could be the best', asy
 });
 
 test('by default, advise samples the constants only for a best change that gains little', async () => {
-  const printed = await advise(file, '-s', 'disk=1ms', '-s', 'rtt=4ms', '-o', 'json');
+  const printed = await advise(
+    file,
+    '-s',
+    'disk=1ms',
+    '-s',
+    'rtt=4ms',
+    '--seeds',
+    '3',
+    '-o',
+    'json',
+  );
   const { samples, goals } = JSON.parse(printed.out) as Advice;
   const sampled = goals[0].effects.filter(({ underConstants }) => underConstants.length > 0);
   assert.ok(goals[0].effects.filter(({ verdict }) => verdict === 'better').length > 1);

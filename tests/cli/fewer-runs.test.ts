@@ -47,6 +47,23 @@ test('advise stops at three seeds and samples no constants if one change is far 
   assert.ok(runs < 3 * (1 + goals[0].effects.length), `${runs} runs`);
 });
 
+test('advise gives one seed to a change that is never advised, and three to a small gain', async () => {
+  const { printed } = await counted(
+    'advise',
+    'light',
+    '--nodes',
+    '3',
+    '-s',
+    'disk=10ms',
+    '--uncertainty',
+    '0',
+  );
+  const pairsOf = (name: string) =>
+    adviceOf(printed).goals[0].effects.find(({ change }) => change.name.startsWith(name))!.paired!
+      .pairs;
+  assert.deepEqual(['two fewer etcd', 'separate etcd'].map(pairsOf), [1, 3]);
+});
+
 test('compare ends after one seed if the baseline passes and the change does harm', async () => {
   const { printed, runs } = await counted('compare', 'light', 'light@skew=5m', '--nodes', '3');
   assert.equal(printed.code, 99);

@@ -50,7 +50,7 @@ function harmText(harm: Check): string {
 }
 
 function goalTable({ goal, effects }: GoalAdvice, { results }: Advice): Table {
-  // A change that alters no event has only the first seed, so it shows the baseline's value.
+  // A change without an effect has only the first seed, so it shows the baseline's value.
   const [fullest] = effects.flatMap(({ paired }) => paired ?? []).sort((a, b) => b.pairs - a.pairs);
   const before = fullest?.before.mean;
   const rows = effects.map((effect) => {

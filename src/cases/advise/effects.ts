@@ -140,7 +140,8 @@ function rivalsOf({ goal, effects }: GoalAdvice): Effect[] {
   const toBeat = gainOf(goal, best?.paired?.difference.mean ?? 0);
   return effects.filter((effect) => {
     const { change, paired, verdict } = effect;
-    const mayHelp = verdict === 'better' || verdict === 'inconclusive';
+    // One seed does not show that a gain is negligible.
+    const mayHelp = verdict === 'none' ? paired?.pairs === 1 : verdict !== 'worse';
     if (effect === best || paired === null || change.lessSafe || !mayHelp) return false;
     const { mean, low, high } = paired.difference;
     const end = goal.smallerIsBetter ? low : high;

@@ -12,7 +12,7 @@ import { withSeeds } from '../../scenario/derived/counts.ts';
 import { changeLimits } from '../study/change-limits.ts';
 import { constantSamples, decidingConstant, runUnderConstants } from '../study/constants.ts';
 import { STUDY_DEFAULTS } from '../study/defaults.ts';
-import { dependsOnChance, LARGE_CHANGE, seedSteps, withEnoughSeeds } from '../study/seeds.ts';
+import { LARGE_CHANGE, seedSteps, withEnoughSeeds } from '../study/seeds.ts';
 import {
   agrees,
   bestOf,
@@ -41,9 +41,6 @@ export interface AdviceEffort {
   /** Samples every change that helps. By default, only the best is, and only if it gains little. */
   readonly samplesAlways?: boolean;
 }
-
-/** Fewer seeds give no useful interval. */
-const FIRST_SEEDS = 3;
 
 /** Runs of the scenario as it is, and with each change, at every sample of the constants. */
 interface Sampled {
@@ -103,18 +100,6 @@ async function rankedWith(
   return { seeds, advice, sides: [[BASELINE, scenario, before], ...sides] };
 }
 
-/** The changes that alter no event. With a fault, they could do so in another seed. */
-async function idleAmong(
-  scenario: Scenario,
-  candidates: readonly AdviceCandidate[],
-  study: Study,
-): Promise<AdviceCandidate[]> {
-  if (dependsOnChance(scenario)) return [];
-  const all = [scenario, ...candidates.map((one) => one.scenario)].map((one) => withSeeds(one, 1));
-  const [[before], ...after] = await study.simulate(all, 'changes');
-  return candidates.filter((_, i) => after[i][0].digest === before.digest);
-}
-
 /** The changes whose verdict the model's constants must confirm. */
 function changesToSample(advice: readonly GoalAdvice[], samplesAlways = false): WhatIf[] {
   const isSmall = ({ paired }: Effect): boolean => {
@@ -136,8 +121,8 @@ export async function adviseOn(
   effort: AdviceEffort,
   study: Study,
 ): Promise<Pick<Advice, 'goals' | 'seeds' | 'samples' | 'results'>> {
-  const idle = effort.seeds ? [] : await idleAmong(scenario, candidates, study);
-  const settled = new Map(idle.map((one) => [one, 1]));
+  // Three seeds cannot prove a gain that the first lacks, so such a change keeps one seed.
+  const settled = new Map<AdviceCandidate, number>();
   const attempt = async (seeds: number): Promise<Ranked> => {
     const ranked = await rankedWith(seeds, scenario, candidates, settled, study);
     const open = contenders(ranked.advice);
@@ -146,7 +131,7 @@ export async function adviseOn(
     return ranked;
   };
   const { seeds, advice, sides } = await withEnoughSeeds(
-    effort.seeds ? [effort.seeds] : seedSteps(FIRST_SEEDS, STUDY_DEFAULTS.adviceSeeds),
+    effort.seeds ? [effort.seeds] : seedSteps(1, STUDY_DEFAULTS.adviceSeeds),
     attempt,
     (found) => hasClearBest(found.advice),
   );

@@ -97,7 +97,7 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
     // At least two seeds are needed for a confidence interval.
     .option(
       '--seeds <n>',
-      'number of seeds per change (default: 3, or 5 for those that may be the best)',
+      'number of seeds per change (default: 1, and 3 or 5 for those that may help)',
       integerBetween(2, SEEDS_MAX),
     )
     .option('--seed <text>', "override the scenario's random seed", seedText)
