@@ -74,7 +74,8 @@ function padded(cell: TextCell, width: number, align: TableColumn['align'], last
 const SCREEN_COLUMNS = 100;
 /** A column is not narrowed below this width. */
 const CELL_WIDTH_MIN = 8;
-const WORD_BREAK = /(?<![ (]-s)\s+(?<!`kubectl[^`]*)(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/;
+const WORD_BREAK =
+  /(?<![ (]-s)\s+(?<!`kubectl[^`]{0,80})(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/;
 
 /** A verdict of two lines breaks between its clauses or sentences, if both fit. */
 function verdictLines(text: string): string[] {
