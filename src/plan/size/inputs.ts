@@ -2,6 +2,7 @@
 
 import { clusterOf } from '../../explain/demand/lookups.ts';
 import { PRODUCTION_PROFILES } from '../../scenario/fields/production.ts';
+import { CRD } from '../../scenario/kubernetes/production-facts.ts';
 import { readProduction } from '../../scenario/kubernetes/profile-use.ts';
 import { demandOfChanged } from '../demand/changed-demand.ts';
 import { profileOf } from '../other-profiles.ts';
@@ -38,6 +39,7 @@ export function rankedInputs({ demand }: Candidate, basis: Basis): PlanInput[] {
     .map((name) => ({
       name,
       value: production[name],
+      ...(name === 'crds' && { each: { versions: CRD.versions, schemaBytes: CRD.schemaBytes } }),
       isAssumed: production[name] === builtIn[name],
       halved: planWith(name, 0.5),
       doubled: planWith(name, 2),

@@ -74,6 +74,8 @@ export interface ChangedPlan {
 export interface PlanInput {
   readonly name: InputName;
   readonly value: number;
+  /** Of CRDs: the mean of each. */
+  readonly each?: { readonly versions: number; readonly schemaBytes: number };
   /** False if it differs from the profile's, and so is the user's. */
   readonly isAssumed: boolean;
   readonly halved: ChangedPlan;

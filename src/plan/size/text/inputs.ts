@@ -3,7 +3,6 @@
 import { NS_PER_S } from '../../../../engine/core/index.ts';
 import { formatDuration, sentences } from '../../../host/format.ts';
 import { type Table, table } from '../../../report/answer.ts';
-import { CRD } from '../../../scenario/kubernetes/production-facts.ts';
 import type { PlanCost } from '../../cost/cost.ts';
 import { needText, numberText, roughly } from '../../text/plan-text.ts';
 import { type NearOffer, weightOf } from '../hosts.ts';
@@ -36,8 +35,7 @@ export const INPUT_WORDS: Readonly<Record<InputName, InputWords>> = {
   },
   crds: {
     label: 'CRDs',
-    format: (crds) =>
-      `${numberText(crds)}, each with ${roughly(CRD.versions)} versions of ${kilobytes(CRD.schemaBytes)}`,
+    format: numberText,
     measure: counting('crds', 'kubernetes.production.crds'),
   },
   operators: {
@@ -47,6 +45,12 @@ export const INPUT_WORDS: Readonly<Record<InputName, InputWords>> = {
   },
   helmReleaseSize: { label: 'size of a Helm release', format: kilobytes, measure: IMPORT },
 };
+
+function valueText({ name, value, each }: PlanInput): string {
+  const parts =
+    each && `, each with ${roughly(each.versions)} versions of ${kilobytes(each.schemaBytes)}`;
+  return INPUT_WORDS[name].format(value) + (parts ?? '');
+}
 
 const planText = ({ needed, offer, cost }: ChangedPlan): string =>
   `${needText(needed)}: ${pricedText(offer, cost)}`;
@@ -72,21 +76,21 @@ export function worseSide({ halved, doubled }: PlanInput): [word: string, plan: 
 export function measureText({ inputs, step, cluster }: SizeResult, withCommand = true): string {
   const first = inputs.find(({ isAssumed }) => isAssumed);
   if (first === undefined) return '';
-  const { label, format, measure } = INPUT_WORDS[first.name];
+  const { label, measure } = INPUT_WORDS[first.name];
   const [word, plan] = worseSide(first);
   const need = plan.cost ? pricedText(plan.offer, plan.cost) : planText(plan);
   return sentences(
-    `Measure first: ${label}, assumed ${format(first.value)}.`,
+    `Measure first: ${label}, assumed ${valueText(first)}.`,
     `${word} that needs ${need}${step ? `, at ${numberText(cluster!.nodes)} nodes` : ''}.`,
     withCommand && `${measure}.`,
   );
 }
 
 export function inputsTable({ inputs }: SizeResult): Table {
-  const rows = inputs.map(({ name, value, isAssumed, halved, doubled }) => {
-    const { label, format } = INPUT_WORDS[name];
+  const rows = inputs.map((input) => {
+    const { name, isAssumed, halved, doubled } = input;
     return [
-      `${label}: ${format(value)}${isAssumed ? '' : ' (yours)'}`,
+      `${INPUT_WORDS[name].label}: ${valueText(input)}${isAssumed ? '' : ' (yours)'}`,
       planText(halved),
       planText(doubled),
     ];
