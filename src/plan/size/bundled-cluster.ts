@@ -97,8 +97,8 @@ async function modelOf(profile: Profile): Promise<ScaleModel> {
 /** No ratio scales the demand of CRDs from none, so the smallest profile with some stands in. */
 function scaledProfile(scenario: Scenario, bundled: Profile): Profile {
   const profile = profileOf(scenario) ?? bundled;
-  const { crds } = readProduction(clusterOf(scenario).written.production);
-  return profile === 'bare' && crds > 0 ? 'light' : profile;
+  if (profile !== 'bare') return profile;
+  return readProduction(clusterOf(scenario).written.production).crds > 0 ? 'light' : profile;
 }
 
 /** The plan for each demand that is valid. The command reports the others when it reads them. */

@@ -17,8 +17,6 @@ interface InputWords {
 }
 
 const kilobytes = (bytes: number): string => `${numberText(bytes / 1000)} KB`;
-const counting = (what: string, setting: string): string =>
-  `\`kubectl get ${what} --no-headers | wc -l\` gives ${setting}`;
 const IMPORT = '`wavetank import --cluster` measures it';
 
 export const INPUT_WORDS: Readonly<Record<InputName, InputWords>> = {
@@ -36,7 +34,7 @@ export const INPUT_WORDS: Readonly<Record<InputName, InputWords>> = {
   crds: {
     label: 'CRDs',
     format: numberText,
-    measure: counting('crds', 'kubernetes.production.crds'),
+    measure: '`kubectl get crds --no-headers | wc -l` gives kubernetes.production.crds',
   },
   operators: {
     label: 'operators',
