@@ -39,9 +39,9 @@ function collect(data: unknown, numbers: number[], words: Set<string>): void {
     for (const word of data.match(/\d+(?:,\d{3})*(?:\.\d+)?/g) ?? []) words.add(word);
   if (typeof data !== 'object' || data === null) return;
   if (Array.isArray(data)) numbers.push(data.length);
-  const { value, real, factor } = Object(data);
-  // A factor is shown as so many percent more or less.
-  if (typeof factor === 'number') numbers.push(Math.abs(factor - 1));
+  const { value, real, by, factor } = Object(data);
+  // The factor of a plan's next offer is shown as so many percent more or less.
+  if (by !== undefined && typeof factor === 'number') numbers.push(Math.abs(factor - 1));
   if (real?.high) numbers.push(real.low / value, real.high / value);
   const isShown = ({ name }: { readonly name: string }): boolean => SHOWN_METRICS.includes(name);
   for (const [key, member] of Object.entries(data))

@@ -91,8 +91,8 @@ test('capacity grows the cluster by default, and its report counts all runs', as
   // The search starts at the estimate, so memory is almost full at every value that it tries.
   assertShape(bottlenecks?.[0], { kind: 'memory', name: 'control-plane/0' });
   // The plan is for a smaller cluster than the limit, so the caution names the size that it means.
-  assert.match(notes.map(({ message }) => message).join(), /\b7(\.\d)? times/);
-  assert.match(notesText(printed).join(), /\b7(\.\d)? times/);
+  assert.match(notes.map(({ message }) => message).join(), /\b7 times/);
+  assert.match(notesText(printed).join(), /\b7 times/);
   const [header] = readFileSync(join(folder, 'capacity', 'report.html'), 'utf8').split('</header>');
   record(verdictText(printed), header.match(/[^<>]*\d runs[^<>]*/)?.[0]);
 });
