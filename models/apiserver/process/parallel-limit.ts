@@ -10,6 +10,9 @@
  * Handshakes and the delivery of events allocate little, and do not count. Nor does a long job
  * after its first time slice, so large lists still fill all cores.
  *
+ * A cohort's heartbeats or a group's calls arrive as one job, but stand for calls that are spread
+ * in time. In a run that has them, work may therefore use up to a time slice of earlier idle time.
+ *
  * Not modelled: a higher GOGC, which raises the limit; throughput that falls beyond the limit.
  *
  * Evidence: validation/many-cores/README.md.
@@ -49,6 +52,7 @@ export class ParallelLimit {
   /** CPU time at speed 1 that passes per unit of time. */
   readonly #rate: number;
   #freeAtNs = DOUBLE_ZERO;
+  #idleCreditNs = 0;
 
   /** Null if the host's own cores are the limit. */
   static of(ctx: ModelContext, name: string, cores: number, speed: number): ParallelLimit | null {
@@ -60,6 +64,11 @@ export class ParallelLimit {
     this.#sim = sim;
     this.#rate = rate;
     this.#probe = metrics.resource(`${name}/allocator`, 'lock', 1, { kind: 'go-runtime', name });
+  }
+
+  /** For a run in which one job can stand for many calls (docs/models/fidelity.md). */
+  spreadGroupedWork(): void {
+    this.#idleCreditNs = TIME_SLICE_NS;
   }
 
   /** What a request that starts now has to wait; 0 if that is short. */
@@ -74,7 +83,7 @@ export class ParallelLimit {
     const waitNs = Math.max(0, this.#freeAtNs - nowNs);
     const serviceNs = Math.round(Math.min(workNs, TIME_SLICE_NS) / this.#rate);
     this.#probe.served(1, serviceNs, waitNs);
-    this.#freeAtNs = nowNs + waitNs + serviceNs;
+    this.#freeAtNs = Math.max(this.#freeAtNs, nowNs - this.#idleCreditNs) + serviceNs;
   }
 
   reset(): void {

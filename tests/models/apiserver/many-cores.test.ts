@@ -1,6 +1,7 @@
 /** What limits an API server with many cores, and what a large pod and the initial objects cost. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { meanOf, mergeHistograms } from '../../../engine/metrics/index.ts';
 import {
   coresForParallel,
   parallelCores,
@@ -37,6 +38,26 @@ test('a saturated server of 16 cores leaves some of them idle', () => {
   const busy = cpuNsOf(runFields(cluster(16, reads), ['cpuSpeed=0.1']), 'kube-apiserver/0') / 1e9;
   const usable = parallelCores(constantValues(scenario), 16);
   assert.ok(busy > 0.7 * usable && busy < 14, `${busy} of ${usable}`);
+});
+
+test('a cohort of heartbeats does not wait for its own work on a server with room', () => {
+  const renewalNs = (cohort: number) => {
+    const { metrics } = runFields(`horizon: 10s
+etcd: { members: 1, compactionAt: never }
+kubernetes:
+  heartbeatCohort: ${cohort}
+  controlPlane: { cores: 8, memory: 64GiB }
+  nodeGroups: [{ name: worker, count: 3000 }]`);
+    const renewals = metrics.tallies.filter(
+      ({ name, labels }) =>
+        name === 'apiserver_request_duration_seconds' &&
+        labels.verb === 'PUT' &&
+        labels.resource === 'leases',
+    );
+    return meanOf(mergeHistograms(renewals.flatMap(({ perSegment }) => perSegment)));
+  };
+  const ratio = renewalNs(15) / renewalNs(1);
+  assert.ok(Math.abs(ratio - 1) < 0.1, `${ratio}`);
 });
 
 test('a patch costs more for a larger pod, and less in later versions', () => {
