@@ -18,7 +18,7 @@ const ETCD_FIGURES: Readonly<Record<string, string>> = {
   p99_ms: 'write_p99, ms',
 };
 /** The model revision that wrote the `current` files of load-test. Raise it when you replace them. */
-const LOAD_TEST_REVISION = 50;
+const LOAD_TEST_REVISION = 51;
 
 const table = (directory: string, name: string): Row[] =>
   readTable(validationFile(directory), name);
