@@ -85,8 +85,9 @@ async function changeCases(user: User): Promise<LawCase[]> {
   const failsCheck = changes.some(
     (one) => isCheck(one) && one.kind !== 'step' && 'verdict' in one && one.verdict === 'fail',
   );
-  // `compare` has no limit on a change. It states the figure that moved.
-  const showsChange = hasText(compare.screen, 'instead of');
+  // `compare` has no limit on a change. It must find what got worse, and state a figure that moved.
+  const showsChange =
+    changes.some(({ trend }) => trend === 'worse') && hasText(compare.screen, 'instead of');
   return [
     ...(failsCheck ? [caseOf(gate, 'compare fails a check')] : []),
     ...(gate.code === 99 && !showsChange ? [caseOf(compare, 'gate fails')] : []),

@@ -56,21 +56,16 @@ test('by default, advise adds seeds while another change could be the best', asy
 });
 
 test('by default, advise samples the constants only for a best change that gains little', async () => {
-  const printed = await advise(
-    file,
-    '-s',
-    'disk=1ms',
-    '-s',
-    'rtt=4ms',
-    '--seeds',
-    '3',
-    '-o',
-    'json',
-  );
-  const { samples, goals } = JSON.parse(printed.out) as Advice;
-  const sampled = goals[0].effects.filter(({ underConstants }) => underConstants.length > 0);
-  assert.ok(goals[0].effects.filter(({ verdict }) => verdict === 'better').length > 1);
-  assert.deepEqual([samples, sampled], [8, [bestOf(goals[0].effects)]]);
+  async function provenGains(...flags: string[]) {
+    const printed = await advise(file, '-s', 'disk=1ms', '-s', 'rtt=4ms', ...flags, '-o', 'json');
+    const { samples, goals } = JSON.parse(printed.out) as Advice;
+    const sampled = goals[0].effects.filter(({ underConstants }) => underConstants.length > 0);
+    assert.deepEqual([samples, sampled], [8, [bestOf(goals[0].effects)]]);
+    return goals[0].effects.filter(({ verdict }) => verdict === 'better').length;
+  }
+  assert.equal(await provenGains(), 1);
+  // With seeds for every change, one that is less safe proves a gain too.
+  assert.ok((await provenGains('--seeds', '3')) > 1);
 });
 
 test('advise prints Markdown and rejects an experiment file', async () => {
