@@ -7,7 +7,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { VERSION } from '../../src/run/version.ts';
+import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
 import { maskFigures } from './figures.ts';
 import { matchesGolden } from './golden.ts';
 import { IS_FULL, type TwoLevelSuite } from './level.ts';
@@ -16,12 +16,13 @@ const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 /** The figures in these snapshots come from the tests' input, so they are not masked. */
 const NOT_SIMULATED = /^(analyze|core|import)\/|flag-values|kubectl-arguments/;
 
-/** Without the version, and the paths and ports of this machine. */
+/** Without the version, the model revision, and the paths and ports of this machine. */
 function portable(text: string): string {
   return [realpathSync(tmpdir()), tmpdir()]
     .reduce((rest, path) => rest.replaceAll(`${path}/wavetank-`, 'TMP/'), text.replaceAll(ROOT, ''))
     .replace(/TMP\/[\w-]+/g, 'TMP')
     .replaceAll(VERSION, 'VERSION')
+    .replace(new RegExp(`(?<=revision |VERSION, )${MODEL_REVISION}\\b`, 'g'), 'REVISION')
     .replace(/127\.0\.0\.1:\d+/g, '127.0.0.1:PORT');
 }
 
