@@ -750,8 +750,9 @@ class Base {
   }
 
   start(scenario: Scenario): void {
-    if (isAggregated(scenario)) for (const host of this.hosts.values()) host.cpu.useSpareCores();
-    if (isAggregated(scenario) || this.kubernetes.heartbeatCohort !== undefined)
+    const groupsCalls = isAggregated(scenario);
+    if (groupsCalls) for (const host of this.hosts.values()) host.cpu.useSpareCores();
+    if (groupsCalls || this.kubernetes.heartbeatCohort !== undefined)
       for (const { process } of this.servers.replicas) process.parallelLimit?.spreadGroupedWork();
     if (this.credentials.isDated) this.library.tokens.watchClocks();
     this.invariants.start();
