@@ -67,7 +67,6 @@ function gateParts(result: GateResult): Parts {
       ...firstOf(omitted, SHOWN.omissions, 'omission'),
       sentences(
         note?.message,
-        flag && `To allow this change, use ${flag}.`,
         ...(written?.skipped ?? []),
         leftOut && `Left out: ${leftOut}.`,
         ...assumptions,
@@ -79,7 +78,7 @@ function gateParts(result: GateResult): Parts {
       isOpen ? 'Add paired runs: raise --seeds, or `replications` for stored results.' : '',
       !first && unjudged.some(({ verdict }) => verdict) ? REVIEW : '',
     ],
-    cluster: clusterText(result),
+    cluster: sentences(clusterText(result), flag && `To allow this change, use ${flag}.`),
   };
 }
 
