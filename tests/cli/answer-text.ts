@@ -46,6 +46,10 @@ export function notesText(printed: Printed): string[] {
 export const answerText = (printed: Printed): string =>
   textOf(printed, (answer) => leadBlocks({ ...answer, cluster: '' }));
 
+/** The last line of the screen. That of a gate names the flag that allows the change. */
+export const closingText = (printed: Printed): string | undefined =>
+  replyOf(printed).answers?.[0].cluster;
+
 /** The rows of the tables on the screen. */
 export function tableText(printed: Printed): string[] {
   return replyOf(printed).answers?.flatMap(({ table }) => (table ? linesOf(table) : [])) ?? [];

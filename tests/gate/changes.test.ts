@@ -1,7 +1,7 @@
 /** Gates pull requests against the manifests of a small cluster. */
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { answerText, notesText } from '../cli/answer-text.ts';
+import { answerText, closingText, notesText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, including, type Shape } from '../support/shape.ts';
@@ -319,7 +319,7 @@ for (const [index, [name, files, code, expected]] of CASES.entries()) {
     const head = write(join(folder, `change-${index}`), files);
     const printed = await call(['gate', head, '--baseline', base, '--seeds', '1']);
     assert.equal(printed.code, code, printed.out + printed.err);
-    record(answerText(printed), ...notesText(printed));
+    record(answerText(printed), closingText(printed), ...notesText(printed));
     assertShape(findingsOf(printed), expected);
   });
 }

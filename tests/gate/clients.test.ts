@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { answerText } from '../cli/answer-text.ts';
+import { answerText, closingText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { proposalOf } from '../cli/typed-answers.ts';
 import { assertShape, including } from '../support/shape.ts';
@@ -41,7 +41,7 @@ test('it is inconclusive on many nodes, and passes with the line that the answer
       role: (role: string) => role !== 'cleared',
     }),
   });
-  record(answerText(printed));
+  record(answerText(printed), closingText(printed));
   const [, key, value] = /^ *(wavetank\/client): "(.*)"$/m.exec(out) ?? [];
   const declared = await gate('declared', collector({ [key]: value }), 300);
   assert.equal(declared.code, 0, declared.text);

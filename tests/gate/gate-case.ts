@@ -1,7 +1,7 @@
 /** Gates one pull request of a table, and checks the answer. */
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { answerText, notesText } from '../cli/answer-text.ts';
+import { answerText, closingText, notesText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { assertShape, type Shape } from '../support/shape.ts';
 import type { Wording } from '../support/wording.ts';
@@ -29,6 +29,6 @@ export async function assertGate(
   const printed = await call(['gate', head, '--baseline', base, ...flags]).finally(remove);
   assert.equal(printed.code, code, printed.out + printed.err);
   if (has === undefined) return;
-  record(answerText(printed), ...notesText(printed));
+  record(answerText(printed), closingText(printed), ...notesText(printed));
   assertShape(findingsOf(printed), has);
 }

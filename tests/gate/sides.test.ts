@@ -2,8 +2,8 @@
 import * as assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { answerText, verdictText } from '../cli/answer-text.ts';
-import { call, replyOf, temporaryFolder } from '../cli/support.ts';
+import { answerText, closingText, verdictText } from '../cli/answer-text.ts';
+import { call, temporaryFolder } from '../cli/support.ts';
 import { checkedChanges, errorsOf, gateOf, proposalOf, reportOf } from '../cli/typed-answers.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { assertShape, including, type Shape } from '../support/shape.ts';
@@ -61,7 +61,7 @@ test('lists what changed and is not modelled, without showing values', async () 
     },
     unjudged: [{ code: 'not-kubernetes' }, { code: 'unread-field', fields: ['stringData'] }],
   });
-  record(answerText(printed), replyOf(printed).answers?.[0].cluster);
+  record(answerText(printed), closingText(printed));
   assert.doesNotMatch(text, /hunter/);
 });
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { findProgram } from '../../src/compare/repository/files/programs.ts';
-import { answerText } from '../cli/answer-text.ts';
+import { answerText, closingText } from '../cli/answer-text.ts';
 import { call } from '../cli/support.ts';
 import { errorsOf } from '../cli/typed-answers.ts';
 import { fileNamed, findingsOf, type GateFindings } from '../gate/findings.ts';
@@ -36,7 +36,7 @@ async function expect(
 ) {
   const found = await gate(top, ...words);
   assert.equal(found.code, code, found.text);
-  record(answerText(found.printed).replaceAll(`${top}/`, ''));
+  record(answerText(found.printed).replaceAll(`${top}/`, ''), closingText(found.printed));
   assertShape(findingsOf(found.printed), expected);
   return found.text;
 }

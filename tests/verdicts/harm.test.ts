@@ -10,7 +10,7 @@ import { missedChecks } from '../../src/compare/sides/checks.ts';
 import { noColors } from '../../src/report/colors.ts';
 import { screenText } from '../../src/report/render/terminal.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
-import { answerText, notesText, tableText, verdictText } from '../cli/answer-text.ts';
+import { answerText, closingText, notesText, tableText, verdictText } from '../cli/answer-text.ts';
 import { assertFitsScreen } from '../cli/screen-shape.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { checkedChanges, comparisonOf, harmsOf, reportOf } from '../cli/typed-answers.ts';
@@ -101,7 +101,7 @@ test('900 CRDs fail on memory, and every format names them', async () => {
   assert.match((await gate('crds', '--tolerance', 'memory=much')).err, /WT8038/);
   const compared = await compare(at('base'), at('crds'));
   assertShape(comparisonOf(compared).changes, including({ ...harm, trend: 'worse' }));
-  record(answerText(printed), verdictText(compared));
+  record(answerText(printed), closingText(printed), verdictText(compared));
 });
 
 test('one host instead of three fails on redundancy', async () => {
